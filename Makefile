@@ -13,9 +13,21 @@ PART :=
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
 GOTESTSUM := gotest.tools/gotestsum@v1.13.0
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.11.0
-# Other flags of a release, such as -trimpath, would keep make from sharing the build cache with plain go commands.
-RELEASE_TAGS := $(shell grep ^-tags deploy/package/goflags)
-SERVER_FLAGS := $(RELEASE_TAGS) -ldflags '-s -w'
+# All targets compile with the same flags, so that they share the build cache. They leave out debug information, go vet, which is
+# part of make check, and what a release leaves out. Its -trimpath would keep tests from finding their files.
+# The caller's own flags come last, so they win.
+BUILD_FLAGS := -gcflags=all=-dwarf=false -vet=off $(shell grep ^-tags deploy/package/goflags)
+# Large packages that only tests and tools use compile a third faster without inlining.
+TEST_ONLY := github.com/evanw/... github.com/chromedp/... github.com/rookery-chat/.../servertest github.com/rookery-chat/.../browsertest
+BUILD_FLAGS += $(TEST_ONLY:%='-gcflags=%=-l -dwarf=false')
+override GOFLAGS := $(strip $(BUILD_FLAGS) $(filter-out $(BUILD_FLAGS),$(or $(GOFLAGS),$(shell go env GOFLAGS 2>/dev/null))))
+export GOFLAGS
+# A workspace would apply the media server's replacements to the server, which doesn't compile with them.
+export GOWORK := off
+ifeq ($(shell uname),Linux) # LiveKit needs cgo on macOS
+export CGO_ENABLED ?= 0
+endif
+MEDIA_SERVER := cmd/rookery-media
 # The linter's cache names files by their folder, so each checkout has its own.
 check: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 # The sources of the web client.
@@ -40,8 +52,15 @@ go:
 	@go list -m >/dev/null || { echo "please install Go $$(sed -n 's/^go //p' go.mod) or newer"; exit 1; }
 
 .PHONY: build
-build: go ## build bin/rookery
-	go build $(SERVER_FLAGS) -o bin/rookery ./cmd/rookery
+build: go ## build bin/rookery and its media server, bin/rookery-media
+	@deploy/dev/compile.sh 'the server' . ./cmd/rookery
+	go build -ldflags=-s -o bin/rookery ./cmd/rookery
+	@deploy/dev/compile.sh 'the media server' $(MEDIA_SERVER) .
+	go -C $(MEDIA_SERVER) build -ldflags=-s -o "$(CURDIR)/bin/rookery-media"
+
+.PHONY: go-env
+go-env: ## print the variables with which plain go commands share the build cache of make
+	@printf 'export GOFLAGS=%q CGO_ENABLED=%s\n' "$$GOFLAGS" "$$(go env CGO_ENABLED)"
 
 .PHONY: release
 release: go $(WEB)/node_modules ## build tarballs, Debian packages and the TypeScript client into dist/
@@ -65,8 +84,13 @@ run: go programs-run build ## install what is missing, build and start the serve
 	@exec bin/rookery serve
 
 .PHONY: test test-all soak
-test: go programs-run ## install Postgres if it is missing, and run the quick tests
-	go test ./...
+# Without this, the tests would build both programs once more.
+test: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery
+test: go programs-run build ## install Postgres if it is missing, build, and run the quick tests
+	@deploy/dev/compile.sh 'the media server and its tests' $(MEDIA_SERVER) -test ./...
+	@deploy/dev/compile.sh 'the server and its tests' . -test ./...
+	GOGC=400 go test ./... # the linker is faster with fewer collections
+	go -C $(MEDIA_SERVER) test ./...
 # choose returns PART if it names some of the given parts, and all of them if it is empty.
 choose = $(if $(filter-out $1,$(PART)),$(error There is no part $(filter-out $1,$(PART)). Choose from: $1),$(or $(PART),$1))
 test-all: go ## install what is missing and run all parts of the tests, or PART=name
@@ -82,11 +106,11 @@ test-client: $(WEB)/node_modules
 # The Helm chart and the compose file.
 .PHONY: test-manifests
 test-manifests:
-	go -C deploy/testdata/manifests test -count=1 -vet=off -ldflags=-s .
+	go -C deploy/testdata/manifests test -count=1 -ldflags=-s .
 
 .PHONY: web
 web: $(WEB)/node_modules ## build the web client and the API's descriptions into the files that the server includes
-	go test -count=1 -vet=off ./httpapi/apidocs/description/extract -run TestDescriptionsAreCurrent -update-descriptions
+	go test -count=1 ./httpapi/apidocs/description/extract -run TestDescriptionsAreCurrent -update-descriptions
 	go run ./httpapi/web/bundle
 
 # A palette of 256 colors makes a screenshot less than half the size.
@@ -94,18 +118,18 @@ TO_PALETTE := split[a][b];[a]palettegen=reserve_transparent=0[p];[b][p]paletteus
 .PHONY: pictures
 pictures: go programs-run programs-browser ## take the screenshots of the README and the guides again
 	shots=$$(mktemp -d) && trap 'rm -rf "$$shots"' EXIT && \
-		ROOKERY_TEST_PICTURES=$$shots go test -count=1 -vet=off ./httpapi/web/browsertest -run 'TestShowcase|TestBusyServer' && \
+		ROOKERY_TEST_PICTURES=$$shots go test -count=1 ./httpapi/web/browsertest -run 'TestShowcase|TestBusyServer' && \
 		for shot in $$shots/readme-*.png $$shots/guide-*.png; do \
 			ffmpeg -v error -y -i $$shot -vf '$(TO_PALETTE)' -compression_level 9 deploy/docs/images/$${shot##*/} || exit; \
 		done
 
 .PHONY: schema
 schema: go programs-run ## write persistence/schema.sql after adding a migration
-	go test -count=1 -vet=off ./persistence -run TestSchemaFileIsCurrent -update-schema
+	go test -count=1 ./persistence -run TestSchemaFileIsCurrent -update-schema
 
 .PHONY: texts
 texts: go ## write protocol/locales/texts.go after changing the server's English texts
-	go test -count=1 -vet=off ./protocol/locales -run TestTextsAreCurrent -update-texts
+	go test -count=1 ./protocol/locales -run TestTextsAreCurrent -update-texts
 
 .PHONY: translated
 translated: programs-web ## record that all translations match their English texts
@@ -118,8 +142,9 @@ notices: go $(WEB)/node_modules ## collect the license texts of the dependencies
 .PHONY: check
 check: programs-check check-bots ## format, lint, and check types and texts, before every commit
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
-	go test -count=1 -vet=off ./protocol/locales -run TestTextsAre
+	go test -count=1 ./protocol/locales -run TestTextsAre
 	go run $(GOLANGCI) run
+	go -C $(MEDIA_SERVER) run $(GOLANGCI) run --enable lll
 	$(if $(call has-commit,$(LONG_LINES_UNTIL)),go run $(GOLANGCI) run --enable-only lll --new-from-rev $(LONG_LINES_UNTIL),\
 		@echo "This clone lacks the history, so the length of new lines was not checked")
 	cd $(WEB) && npm run --silent check
@@ -135,7 +160,14 @@ check-bots: programs-check $(EXAMPLES)/tickets/node_modules $(WEB)/node_modules
 
 .PHONY: audit
 audit: go programs-web ## look up known vulnerabilities of Go, the modules and the web client's packages; needs the internet
-	status=0; go run $(GOVULNCHECK) $(RELEASE_TAGS) ./cmd/rookery || status=1; npm --prefix $(WEB) audit || status=1; exit $$status
+	status=0; go run $(GOVULNCHECK) ./cmd/rookery || status=1; go -C $(MEDIA_SERVER) run $(GOVULNCHECK) . || status=1; \
+		npm --prefix $(WEB) audit || status=1; exit $$status
+
+.PHONY: semaphore-check
+semaphore-check: go programs-run ## list what Rookery fails to meet of Semaphore Chat's schemas in the folder SCHEMAS
+	$(if $(SCHEMAS),,$(error name the folder with openapi.json and socket-events.json, as in SCHEMAS=../semaphore-chat/native/contract))
+	schemas=$$(cd "$(SCHEMAS)" && pwd) && \
+		ROOKERY_TEST_SEMAPHORE_SCHEMAS=$$schemas go test -count=1 -v ./cmd/rookery/servertest -run '^TestSemaphoreAnswers$$'
 
 .PHONY: fuzz
 fuzz: ## fuzz every decoder for 20 seconds each
@@ -179,7 +211,7 @@ bots: $(EXAMPLES)/tickets/node_modules
 previous-release: $(if $(call has-commit,$(PREVIOUS_RELEASE)),bin/rookery-$(PREVIOUS_RELEASE))
 bin/rookery-$(PREVIOUS_RELEASE):
 	sources=$$(mktemp -d) && trap 'rm -rf "$$sources"' EXIT && git archive $(PREVIOUS_RELEASE) | tar -x -C "$$sources" && \
-		go -C "$$sources" build $(SERVER_FLAGS) -o "$(CURDIR)/$@" ./cmd/rookery
+		go -C "$$sources" build -ldflags=-s -o "$(CURDIR)/$@" ./cmd/rookery
 # An S3 server.
 bin/versitygw: persistence/testdata/versitygw/go.mod
 	go -C $(<D) build -ldflags=-s -o "$(CURDIR)/$@" github.com/versity/versitygw/cmd/versitygw

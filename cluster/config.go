@@ -17,6 +17,8 @@ type Config struct {
 
 	// Name is what operators call this node, at most 64 bytes. Several nodes may have the same name. Optional.
 	Name string
+	// Labels tell the application on other nodes about this one. They must be short, because gossip carries them.
+	Labels []string
 
 	// Listen is the host:port of gossip (TCP and UDP). Remoting uses the next free TCP port above it on the same host.
 	// With port 0 the system chooses both ports. Empty means a single node.

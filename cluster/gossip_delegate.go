@@ -23,11 +23,14 @@ type gossipMeta struct {
 	Draining bool              `json:"d,omitempty"`
 	Kinds    []string          `json:"k"`           // of actors that the node can run
 	Name     string            `json:"n,omitempty"` // Config.Name
+	Labels   []string          `json:"l,omitempty"` // Config.Labels
 	Revision protocol.Revision `json:"r,omitempty"`
 }
 
 func (m gossipMeta) member(id string) Member {
-	return Member{ID: id, Name: m.Name, Host: m.Host, Port: m.Port, Draining: m.Draining, kinds: m.Kinds, revision: m.Revision}
+	return Member{
+		ID: id, Name: m.Name, Labels: m.Labels, Host: m.Host, Port: m.Port, Draining: m.Draining, kinds: m.Kinds, revision: m.Revision,
+	}
 }
 
 func (m gossipMeta) isTooOld() bool { return m.Revision < protocol.OldestRevision }
@@ -164,7 +167,7 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 	self := d.membership.selfMember()
 	d.membership.mu.Unlock()
 	b, err := json.Marshal(gossipMeta{
-		Host: self.Host, Port: self.Port, Draining: self.Draining, Kinds: self.kinds, Name: self.Name,
+		Host: self.Host, Port: self.Port, Draining: self.Draining, Kinds: self.kinds, Name: self.Name, Labels: self.Labels,
 		Revision: protocol.CurrentRevision,
 	})
 	if err != nil || len(b) > limit {

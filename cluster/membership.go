@@ -66,7 +66,7 @@ func newMembership(n *Node) (*membership, error) {
 // selfMember describes this node. Once start has been called, the caller must hold mu.
 func (g *membership) selfMember() Member {
 	return Member{
-		ID: g.term.id, Name: g.node.cfg.Name, Host: g.host, Port: g.advertisedRemotingPort,
+		ID: g.term.id, Name: g.node.cfg.Name, Labels: g.node.cfg.Labels, Host: g.host, Port: g.advertisedRemotingPort,
 		Draining: g.term.servingSince.IsZero() || g.draining, kinds: g.node.kindNames,
 	}
 }

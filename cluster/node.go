@@ -111,7 +111,7 @@ func newNode(cfg Config) *Node {
 	n.peerQueues = &peerQueues{maxBytes: maxQueuedBytes, dropped: &n.counters.dropped}
 	n.peerQueues.maxMessages.Store(maxQueuedMessages)
 	mustJoin := cfg.Listen != "" // a node with a Listen address runs no actors until it has joined
-	self := Member{ID: n.system.ID, Name: cfg.Name, Draining: mustJoin, kinds: n.kindNames}
+	self := Member{ID: n.system.ID, Name: cfg.Name, Labels: cfg.Labels, Draining: mustJoin, kinds: n.kindNames}
 	n.topology.Store(&topology{view: newView(self.ID, []Member{self})})
 	n.system.ProcessRegistry.Add(&inboundEndpoint{n}, endpointName)
 	return n

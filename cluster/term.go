@@ -2,10 +2,9 @@ package cluster
 
 import (
 	"context"
+	"crypto/rand"
 	"fmt"
 	"time"
-
-	"github.com/lithammer/shortuuid/v4"
 )
 
 // A node that was put out returns when its connections have been stable for a probation, which grows while it keeps being
@@ -85,7 +84,7 @@ func (g *membership) goOutIfEnded(ctx context.Context) {
 		g.mu.Unlock()
 		return
 	}
-	t := newTerm(n.ctx, shortuuid.New())
+	t := newTerm(n.ctx, rand.Text())
 	t.cause, t.problem, t.exclusions = old.endReason, old.endReason, 1
 	if old.servingSince.IsZero() || time.Since(old.servingSince) < probationMemory {
 		t.exclusions += old.exclusions

@@ -23,6 +23,8 @@ type Member struct {
 	Port     int    // port for remoting
 	Draining bool   // runs no actors, because it is about to leave or has not joined completely
 
+	Labels []string // Config.Labels
+
 	isSelf   bool              // the member is this node
 	revision protocol.Revision // of the release that the node runs
 	kinds    []string          // kinds of actors that the node can run

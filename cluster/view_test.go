@@ -1,11 +1,10 @@
 package cluster
 
 import (
+	"crypto/rand"
 	"fmt"
 	"testing"
 	"time"
-
-	"github.com/lithammer/shortuuid/v4"
 )
 
 func members(ids ...string) []Member {
@@ -18,7 +17,7 @@ func members(ids ...string) []Member {
 
 // Every member runs an equal share of the actors, within three per cent, for any form of the ids.
 func TestPlacementIsEven(t *testing.T) {
-	random := []string{shortuuid.New(), shortuuid.New(), shortuuid.New(), shortuuid.New(), shortuuid.New()}
+	random := []string{rand.Text(), rand.Text(), rand.Text(), rand.Text(), rand.Text()}
 	for name, ids := range map[string][]string{
 		"random":  random,
 		"alike":   {"node-1", "node-2", "node-3", "node-4"},

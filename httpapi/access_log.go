@@ -26,10 +26,14 @@ const slowRequest = time.Second
 var tokenPathParts = []string{"hook", "interaction", "/cdn/attachments/", "calendar", ".ics"}
 
 // loggedPath hides the tokens of webhooks, interactions, attachments and calendar feeds, also in a mistyped path that has no
-// route. They are the only segments of those paths that are longer than a UUID.
+// route. They are the only segments of those paths that are longer than a UUID. It also hides the words of a dictionary,
+// which come from private messages.
 func loggedPath(path string) string {
 	const uuidLength = 36
 	lower := strings.ToLower(path)
+	if dictionary := protocol.DictionaryGet.Path + "/"; strings.HasPrefix(lower, dictionary) {
+		return dictionary + "WORD"
+	}
 	mayHaveToken := slices.ContainsFunc(tokenPathParts, func(part string) bool { return strings.Contains(lower, part) })
 	if !mayHaveToken && !strings.Contains(path, protocol.WebhookTokenPrefix) {
 		return path

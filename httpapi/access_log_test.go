@@ -43,3 +43,15 @@ func TestAccessLog(t *testing.T) {
 		}
 	}
 }
+
+func TestAccessLogHidesDictionaryWords(t *testing.T) {
+	t.Parallel()
+	for _, path := range []string{"/api/dictionary/words/secret", "/API/Dictionary/words/a/b"} {
+		var log bytes.Buffer
+		server := httpapi.New(httpapi.Config{Log: slog.New(slog.NewTextHandler(&log, nil))})
+		server.ServeHTTP(httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, path, nil))
+		if !strings.Contains(log.String(), "path=/api/dictionary/words/WORD ") {
+			t.Errorf("%s is logged as %s", path, log.String())
+		}
+	}
+}

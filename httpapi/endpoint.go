@@ -77,7 +77,7 @@ func (s *Server) runHandler(x *exchange) (err error) {
 	setUsageHeaders(x.w.Header(), &usage)
 	err = x.route.handler(x)
 	s.cfg.Service.Finish(x.r.Context(), &x.Call, err)
-	return err
+	return x.explainLoginToSemaphore(err)
 }
 
 // maxBodyOf returns the size limit for the JSON or form of a request. r is nil for an unknown route.

@@ -71,11 +71,17 @@ func originalOf(grant *protocol.FileGrant) storedFile {
 	}
 }
 
-// serveThumbnail sends the thumbnail of a video. The entity tag includes its size, because a job can replace it.
+// serveThumbnail sends a stored thumbnail, or else the scaled picture. The entity tag of a stored one includes its size,
+// because a job can replace it.
 func (s *Server) serveThumbnail(x *exchange) error {
 	grant, err := performAs[protocol.FileGrant](x, &protocol.FileThumbnail.Operation)
 	if err != nil {
 		return err
+	}
+	if grant.Thumbnail == "" {
+		original := originalOf(grant)
+		original.cacheControl = thumbnailCacheControl // this URL stays the same when protocol.PreviewRevision changes
+		return s.sendFile(x, s.pictures.atWidth(x, &grant.File, original, protocol.ThumbnailWidth))
 	}
 	f := storedFile{
 		storage: grant.File.StorageType, path: grant.Thumbnail, errMissing: protocol.ErrNoThumbnail,

@@ -135,6 +135,7 @@ func (u *upload) check() (*protocol.File, error) {
 		ResourceType: resourceType, UserID: grant.UserID, CommunityID: grant.CommunityID, MessageID: grant.MessageID,
 		MayHaveLocation: u.mayHaveLocation,
 	}
+	f.HasThumbnail = f.IsScalable()
 	if f.Description, err = protocol.ParseFileDescription(u.fields["description"]); err != nil {
 		return nil, err
 	}

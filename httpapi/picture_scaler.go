@@ -63,12 +63,14 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 	if requested, _ := strconv.Atoi(x.r.URL.Query().Get("w")); original.isHEIC && requested > 0 {
 		width = cmp.Or(width, blob.FullWidth)
 	}
-	isVector := f.MimeType == "image/svg+xml" // browsers scale it well
-	mayBeAnimated := f.MimeType == "image/gif"
-	isScalable := f.FileType == "IMAGE" && !isVector && !mayBeAnimated
-	if width == 0 || !isScalable {
+	if width == 0 || !f.IsScalable() {
 		return original
 	}
+	return s.atWidth(x, f, original, width)
+}
+
+// atWidth returns the version of a scalable picture that has this width, or the original if there is none.
+func (s *pictureScaler) atWidth(x *exchange, f *protocol.File, original storedFile, width int) storedFile {
 	path := blob.PreviewPath(f.ID, width)
 	scaled, isKnown := s.known.Get(path)
 	if !isKnown {

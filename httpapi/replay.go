@@ -90,30 +90,48 @@ func (s *Server) serveSegment(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	segment := &recordingFile{read: func(offset int64) (*protocol.ReplayPart, error) {
+	return serveRanges(x, func(offset int64) (*protocol.ReplayPart, error) {
 		question := &protocol.ReadRecording{Recording: recording.Recording, Name: name, Offset: offset}
 		return askRecorder[protocol.ReplayPart](x, recording.Node, question)
-	}}
-	first, err := segment.load(0) // the answer also contains the size of the segment
+	})
+}
+
+// serveSnapshot sends the snapshot of the caller's recording.
+func (s *Server) serveSnapshot(x *exchange) error {
+	recording, err := performAs[protocol.ReplayLocation](x, &protocol.ReplaySnapshotGet.Operation)
 	if err != nil {
 		return err
 	}
-	segment.size = first.Size
-	mediaType := protocol.ReplaySegment.Serves
+	return serveRanges(x, func(offset int64) (*protocol.ReplayPart, error) {
+		question := &protocol.ReadSnapshot{ID: *recording.Snapshot, Recording: recording.Recording, Offset: offset}
+		return askRecorder[protocol.ReplayPart](x, recording.Node, question)
+	})
+}
+
+// serveRanges sends a video of a recorder, or the ranges that the client requests.
+func serveRanges(x *exchange, read func(offset int64) (*protocol.ReplayPart, error)) error {
+	video := &recordingFile{read: read}
+	first, err := video.load(0) // the answer also contains the size of the video
+	if err != nil {
+		return err
+	}
+	video.size = first.Size
 	h := x.w.Header()
-	h["Content-Type"], h["Cache-Control"] = []string{mediaType}, []string{segmentCacheControl}
-	r := x.r.Clone(x.r.Context())       // because normalizeRange changes its headers
-	normalizeRange(r, segment.size)     // removes a Range header that must be ignored
-	w := newFileWriter(x, segment.size) // its writes fail if the client is too slow
-	http.ServeContent(w, r, "", time.Time{}, segment.content())
-	if err := segment.failure(); err != nil && x.r.Context().Err() == nil {
-		x.log(slog.LevelWarn, "a recorder failed and the client received only a part of a segment", err)
+	h["Content-Type"], h["Cache-Control"] = []string{protocol.ReplaySegment.Serves}, []string{segmentCacheControl}
+	r := x.r.Clone(x.r.Context())     // because normalizeRange changes its headers
+	normalizeRange(r, video.size)     // removes a Range header that must be ignored
+	w := newFileWriter(x, video.size) // its writes fail if the client is too slow
+	http.ServeContent(w, r, "", time.Time{}, video.content())
+	if err := video.failure(); err != nil && x.r.Context().Err() == nil {
+		if !protocol.HasCode(err, protocol.CodeNotFound) { // recordings and snapshots may end while a player reads them
+			x.log(slog.LevelWarn, "a recorder failed and the client received only a part of a video", err)
+		}
 		abortResponse() // closes the connection, so that the client notices that the body is incomplete
 	}
 	return nil
 }
 
-// downloadReplay sends the last minutes of the caller's recording as one video. The recorder makes the video when it
+// downloadReplay sends a part of the caller's recording as one video. The recorder makes the video when it
 // receives OpenReplay, and keeps it until it receives CloseReplay.
 func (s *Server) downloadReplay(x *exchange) error {
 	recording, err := performAs[protocol.ReplayLocation](x, &protocol.ReplayStream.Operation)
@@ -128,12 +146,11 @@ func (s *Server) downloadReplay(x *exchange) error {
 			x.log(slog.LevelDebug, "a download of a replay could not be closed; the recorder closes it later", err)
 		}
 	}()
-	lastMinutes := protocol.ReplayRange{Last: recording.Last} // Last is a duration, such as 5 minutes
 	opened, err := askRecorder[protocol.OpenedReplay](x, recording.Node, &protocol.OpenReplay{
-		ID: videoID, Recording: recording.Recording, User: x.Caller.UserID, Range: lastMinutes,
+		ID: videoID, Recording: recording.Recording, User: x.Caller.UserID, Range: recording.ReplayRange,
 	})
 	switch {
-	case protocol.HasCode(err, protocol.CodeNotFound):
+	case protocol.HasCode(err, protocol.CodeNotFound) && recording.Snapshot == nil:
 		return protocol.ErrNoReplayToDownload // has the text that existing clients expect for a download
 	case err != nil:
 		return err

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"net/http"
 
@@ -39,11 +40,19 @@ func (x *exchange) readSemaphoreDevice() error {
 	return nil
 }
 
+// semaphoreStatuses has the statuses of success that differ from our own. Semaphore Chat's apps take any other for a failure.
+var semaphoreStatuses = map[*protocol.Operation]int{
+	&protocol.InviteAccept.Operation:   http.StatusOK,
+	&protocol.StorageRecount.Operation: http.StatusOK,
+	&protocol.VoiceMute.Operation:      http.StatusOK,
+}
+
 // writeSemaphoreReply writes the reply of an operation as a client with protocol.Caller.UsesFlags expects it.
 func (x *exchange) writeSemaphoreReply(op *protocol.Operation, reply any) error {
-	status := op.SuccessStatus()
-	if op == &protocol.InviteAccept.Operation {
-		status = http.StatusOK
+	status := cmp.Or(semaphoreStatuses[op], op.SuccessStatus())
+	if op == &protocol.VoiceDeclineGroup.Operation { // our own API answers without a body
+		group, _ := protocol.ParseID[protocol.GroupID](x.Input.Path["dmGroupId"]) // the operation has checked it
+		status, reply = http.StatusCreated, &protocol.GroupVoiceNoted{Success: true, Message: "Call declined", GroupID: group}
 	}
 	if reply != nil || op == &protocol.NotificationOverrideGet.Operation { // which gets null instead of no body
 		encoded, err := encodeReply(new(bytes.Buffer), reply)
@@ -51,7 +60,7 @@ func (x *exchange) writeSemaphoreReply(op *protocol.Operation, reply any) error 
 			return err
 		}
 		converted, _ := protocol.WithFlags(encoded)
-		reply = json.RawMessage(converted)
+		reply = json.RawMessage(withRoleColours(op, converted))
 	}
 	return x.writeHeldReply(status, reply)
 }

@@ -208,6 +208,7 @@ func (s *Server) specialHandler(op *protocol.Operation) handler {
 		protocol.FileThumbnail.Name:     s.serveThumbnail,
 		protocol.ReplayPlaylist.Name:    s.servePlaylist,
 		protocol.ReplaySegment.Name:     s.serveSegment,
+		protocol.ReplaySnapshotGet.Name: s.serveSnapshot,
 		protocol.SearchInChannel.Name:   s.searchHandler(op),
 		protocol.SearchInGroup.Name:     s.searchHandler(op),
 		protocol.SearchInCommunity.Name: s.searchHandler(op),

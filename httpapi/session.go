@@ -68,6 +68,7 @@ func (s *Server) authenticateLogout(x *exchange) error {
 		caller, err = s.callerOfExpiredToken(x.r)
 	}
 	x.Caller.UserID, x.Caller.Session, x.Caller.Token, x.Caller.Bot = caller.UserID, caller.Session, caller.Token, caller.Bot
+	x.Caller.UsesFlags = caller.UsesFlags
 	return err
 }
 

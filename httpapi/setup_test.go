@@ -52,7 +52,7 @@ func TestWhoGetsTheSetupToken(t *testing.T) {
 		for access, gets := range map[SetupAccess]bool{SetupLocal: c.isLocal, SetupAnyone: true, SetupLink: false} {
 			want := `{"needsSetup":true,"hasUsers":false,"setupTokenRequired":true}`
 			if gets {
-				want = `{"needsSetup":true,"hasUsers":false,"setupToken":"current"}`
+				want = `{"needsSetup":true,"hasUsers":false,"setupToken":"current","setupTokenRequired":false}`
 			}
 			if got := c.send(newServerBeforeSetup(access), "GET", "/api/onboarding/status", "").Body.String(); got != want {
 				t.Errorf("%s, %+v: %s", access, c.visit, got)

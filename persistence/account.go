@@ -94,7 +94,7 @@ type accountAt struct {
 
 // AccountState reads the state of an account. It returns NotFound if there is no such account.
 func (db *DB) AccountState(ctx context.Context, user protocol.UserID, now protocol.Instant) (AccountState, error) {
-	s, found, err := db.accounts.get(ctx, accountAt{user, now})
+	s, found, err := db.accounts(ctx, accountAt{user, now})
 	if err == nil && !found {
 		err = errNoUser
 	}
@@ -129,7 +129,8 @@ func (db *DB) readAccountStates(ctx context.Context, keys []accountAt) (map[acco
 // adminUserColumns are the columns of a protocol.AdminUser.
 const adminUserColumns = publicUserColumns + `, u.email, u.verified, u.created_at, u.status_updated_at,
 	u.banned, u.banned_at, u.banned_by, u.storage_quota_bytes, u.storage_used_bytes, coalesce(u.erasing_at, u.leaving_at),
-	u.ban_reason, (SELECT max(ban.kept_until) ` + serverBanItems + ` AND NOT ban.restoring), ` + formerUsernames
+	u.ban_reason, (SELECT max(ban.kept_until) ` + serverBanItems + ` AND NOT ban.restoring), ` + formerUsernames + `,
+	u.password_hash <> '', EXISTS (SELECT FROM sso_identity i WHERE i.user_id = u.id)`
 
 var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)

@@ -278,6 +278,7 @@ func (db *DB) DeleteUserRow(ctx context.Context, lease Lease, user protocol.User
 		b.Queue(removeThreadNamer, user, nil)
 		b.Queue(markUserFilesDeleted, user, at)
 		b.Queue(hashFormerUsernames, user)
+		b.Queue(forgetAccountBaseline, user)
 		b.Queue(deleteUserRow, user)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err

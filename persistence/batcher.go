@@ -14,16 +14,28 @@ import (
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
-// batcher lets concurrent calls share one statement: all calls of get that arrive while a statement runs join the next
-// one. When a crowd connects or reads the same message, this saves Postgres most of the work.
-type batcher[K comparable, V any] struct {
-	// run returns the values of distinct keys. Keys without a value are missing in the map. It may be repeated after an error.
-	run func(ctx context.Context, keys []K) (map[K]V, error)
+// batched is the method get of a batcher. DB holds these instead of the batchers, whose methods would otherwise be compiled
+// again in every package that uses DB.
+type batched[K comparable, V any] func(context.Context, K) (value V, found bool, err error)
+
+func inBatches[K comparable, V any](run func(context.Context, []K) (map[K]V, error), timing batchTiming) batched[K, V] {
+	return (&batcher[K, V]{run: run, batchTiming: timing}).get
+}
+
+type batchTiming struct {
 	// After a statement, the batcher pauses this long for each call but the first, up to maxPausingCalls, so that more calls
 	// join the next one. So batches grow when calls are closer together than this, and shrink otherwise.
 	pausePerCall time.Duration
 	// delay is how long a call to an idle batcher waits for others. It is for calls that come in bursts, and that no user awaits.
 	delay time.Duration
+}
+
+// batcher lets concurrent calls share one statement: all calls of get that arrive while a statement runs join the next
+// one. When a crowd connects or reads the same message, this saves Postgres most of the work.
+type batcher[K comparable, V any] struct {
+	// run returns the values of distinct keys. Keys without a value are missing in the map. It may be repeated after an error.
+	run func(ctx context.Context, keys []K) (map[K]V, error)
+	batchTiming
 
 	mu      sync.Mutex
 	running bool // a goroutine answers the waiting calls

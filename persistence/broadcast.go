@@ -157,7 +157,7 @@ func storeBroadcast(ctx context.Context, tx pgx.Tx, n *Notice) error {
 // catchUp makes the notifications of the broadcasts that a user has missed. Call it before you list, count or delete the
 // user's notifications, and before the user changes a setting that decides about them.
 func (db *DB) catchUp(ctx context.Context, user protocol.UserID) error {
-	_, isBehind, err := db.behind.get(ctx, user)
+	_, isBehind, err := db.behind(ctx, user)
 	var added []protocol.AnyID
 	if isBehind {
 		added, err = Collect(ctx, db.pool, pgx.RowTo[protocol.AnyID], catchUpMember, user, protocol.MaxNotifications)

@@ -10,8 +10,8 @@ import (
 
 // insertClip leaves the channel null if it was deleted since the recording.
 var insertClip = query(`
-	INSERT INTO replay_clip (id, user_id, file_id, channel_id, duration_seconds, captured_at)
-	VALUES ($1, $2, $3, (SELECT id FROM channel WHERE id = $4), $5, $6)`)
+	INSERT INTO replay_clip (id, user_id, file_id, channel_id, duration_seconds, captured_at, name)
+	VALUES ($1, $2, $3, (SELECT id FROM channel WHERE id = $4), $5, $6, nullif($7, ''))`)
 
 // NewClip describes a clip whose bytes are in the storage already. A clip is a video that a user has cut from the
 // recording of a screen share. It stays in the user's library until the user deletes it.
@@ -19,6 +19,7 @@ type NewClip struct {
 	ID       protocol.AnyID
 	User     protocol.UserID
 	Channel  protocol.ChannelID // voice channel in which it was recorded; it may no longer exist
+	Name     string             // empty: none
 	Seconds  int
 	File     protocol.FileID
 	Filename string
@@ -40,7 +41,7 @@ func (db *DB) InsertClip(ctx context.Context, c NewClip) error {
 		if err := storeFile(ctx, tx, f, c.Path); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, insertClip, c.ID, c.User, c.File, c.Channel, c.Seconds, c.At)
+		_, err := tx.Exec(ctx, insertClip, c.ID, c.User, c.File, c.Channel, c.Seconds, c.At, c.Name)
 		return err
 	})
 	return TranslateError(err, "store clip")
@@ -64,7 +65,7 @@ func (db *DB) ClipToPost(ctx context.Context, clip protocol.AnyID, user protocol
 }
 
 const (
-	clipColumnsAfterChannel = `r.id, r.file_id, r.duration_seconds, r.is_public, r.captured_at, f.size, f.filename`
+	clipColumnsAfterChannel = `r.id, r.file_id, r.duration_seconds, r.is_public, r.captured_at, f.size, f.filename, r.name, ` + hasThumbnail
 	clipColumns             = `r.channel_id, ` + clipColumnsAfterChannel
 )
 
@@ -83,7 +84,7 @@ var (
 		WHERE r.id = $1 AND r.user_id = $2 AND f.deleted_at IS NULL`)
 
 	updateClip = query(`
-		UPDATE replay_clip r SET is_public = coalesce($3, r.is_public) FROM file f
+		UPDATE replay_clip r SET is_public = coalesce($3, r.is_public), name = nullif(coalesce($4, r.name), '') FROM file f
 		WHERE r.id = $1 AND r.user_id = $2 AND f.id = r.file_id AND f.deleted_at IS NULL RETURNING ` + clipColumns)
 
 	deleteClip = query(`DELETE FROM replay_clip WHERE id = $1 AND user_id = $2 RETURNING file_id`)
@@ -94,7 +95,7 @@ var (
 )
 
 func scanClip(row pgx.CollectableRow) (c protocol.Clip, err error) {
-	err = row.Scan(&c.ChannelID, &c.ID, &c.FileID, &c.Seconds, &c.IsPublic, &c.CapturedAt, &c.Size, &c.Filename)
+	err = row.Scan(&c.ChannelID, &c.ID, &c.FileID, &c.Seconds, &c.IsPublic, &c.CapturedAt, &c.Size, &c.Filename, &c.Name, &c.HasThumbnail)
 	c.DownloadURL = protocol.ClipURL(c.FileID)
 	return c, err
 }
@@ -109,10 +110,10 @@ func (db *DB) Clip(ctx context.Context, clip protocol.AnyID, user protocol.UserI
 	return readRowOrError(ctx, db, "read clip", protocol.ErrNoClip, scanClip, selectClip, clip, user)
 }
 
-// UpdateClip sets whether all users may see a clip; nil changes nothing. It returns ErrNoClip if there is no such clip.
+// UpdateClip sets whether all users may see a clip, and its name; nil changes nothing. It returns ErrNoClip if there is no such clip.
 func (db *DB) UpdateClip(ctx context.Context, clip protocol.AnyID, user protocol.UserID,
-	public *bool) (protocol.Clip, error) {
-	return readRowOrError(ctx, db, "update clip", protocol.ErrNoClip, scanClip, updateClip, clip, user, public)
+	public *bool, name *string) (protocol.Clip, error) {
+	return readRowOrError(ctx, db, "update clip", protocol.ErrNoClip, scanClip, updateClip, clip, user, public, name)
 }
 
 // DeleteClip deletes a clip of the user and marks its file as deleted, so that a job deletes the bytes. It returns the

@@ -188,10 +188,10 @@ func TestClipLibrary(t *testing.T) {
 		}
 	}
 	wantClip(m.db.Clip(ctx, old.ID, m.user))
-	wantClip(m.db.UpdateClip(ctx, old.ID, m.user, nil))
+	wantClip(m.db.UpdateClip(ctx, old.ID, m.user, nil, nil))
 	want.IsPublic = true
-	wantClip(m.db.UpdateClip(ctx, old.ID, m.user, new(true)))
-	wantClip(m.db.UpdateClip(ctx, old.ID, m.user, nil))
+	wantClip(m.db.UpdateClip(ctx, old.ID, m.user, new(true), nil))
+	wantClip(m.db.UpdateClip(ctx, old.ID, m.user, nil, nil))
 	if got := ids(true); len(got) != 1 || got[0] != old.ID {
 		t.Errorf("public %v", got)
 	}
@@ -199,7 +199,7 @@ func TestClipLibrary(t *testing.T) {
 	if _, err := m.db.Clip(ctx, old.ID, stranger); !isNoClip(err) {
 		t.Errorf("read the clip of another user: %v", err)
 	}
-	if _, err := m.db.UpdateClip(ctx, old.ID, stranger, new(false)); !isNoClip(err) {
+	if _, err := m.db.UpdateClip(ctx, old.ID, stranger, new(false), nil); !isNoClip(err) {
 		t.Errorf("change the clip of another user: %v", err)
 	}
 	if _, err := m.db.DeleteClip(ctx, old.ID, stranger, 1); !isNoClip(err) {

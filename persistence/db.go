@@ -21,8 +21,10 @@ import (
 )
 
 const (
-	// MinServerVersion is the oldest supported version of Postgres, in the form of server_version_num.
-	MinServerVersion = 140000
+	// SupportedPostgres is the oldest major version that pgx and River support.
+	SupportedPostgres = 15
+	// OldestPostgres is the oldest major version with which a server starts. Ubuntu 22.04 has no newer one.
+	OldestPostgres = 14
 
 	connectTimeout = 10 * time.Second
 	pingTimeout    = 5 * time.Second // for the ping of an idle connection before its next use
@@ -62,16 +64,16 @@ type DB struct {
 	announceContactAlert atomic.Pointer[func(*protocol.AnnounceReports)] // set by LimitFirstContacts
 
 	// Every client needs these values when it connects. A batcher reads a value for many callers with one statement.
-	accounts          batcher[accountAt, AccountState]
-	users             batcher[protocol.UserID, UserRows]
-	topics            batcher[protocol.UserID, []protocol.Topic]
-	presenceAudiences batcher[protocol.UserID, PresenceAudience]
-	behind            batcher[protocol.UserID, struct{}]          // users who have missed a broadcast
-	overviews         batcher[protocol.UserID, protocol.Overview] // a user's communities and unread counts
-	profiles          batcher[userList, []protocol.PublicUser]
+	accounts          batched[accountAt, AccountState]
+	users             batched[protocol.UserID, UserRows]
+	topics            batched[protocol.UserID, []protocol.Topic]
+	presenceAudiences batched[protocol.UserID, PresenceAudience]
+	behind            batched[protocol.UserID, struct{}]          // users who have missed a broadcast
+	overviews         batched[protocol.UserID, protocol.Overview] // a user's communities and unread counts
+	profiles          batched[userList, []protocol.PublicUser]
 	readers           byPlace[*readerBatchers]
 
-	jobAnnouncements batcher[string, struct{}]
+	jobAnnouncements batched[string, struct{}]
 
 	searchSlots       chan struct{} // has an element for each running search
 	searchSoftTimeout time.Duration // the variable of that name, unless a test shortens it
@@ -121,14 +123,14 @@ func (db *DB) AwaitConnection(ctx context.Context) {
 }
 
 func (db *DB) setBatchers() {
-	db.accounts.run = db.readAccountStates
-	db.users.run = db.readUsers
-	db.behind.run = db.readBehind
-	db.jobAnnouncements.run = db.announceJobs
-	db.topics.run = db.readTopics
-	db.overviews.run = db.readOverviews
-	db.presenceAudiences.run = db.readPresenceAudiences
-	db.profiles.run, db.profiles.pausePerCall = db.readProfiles, 5*time.Millisecond
+	db.accounts = inBatches(db.readAccountStates, batchTiming{})
+	db.users = inBatches(db.readUsers, batchTiming{})
+	db.behind = inBatches(db.readBehind, batchTiming{})
+	db.jobAnnouncements = inBatches(db.announceJobs, batchTiming{})
+	db.topics = inBatches(db.readTopics, batchTiming{})
+	db.overviews = inBatches(db.readOverviews, batchTiming{})
+	db.presenceAudiences = inBatches(db.readPresenceAudiences, batchTiming{})
+	db.profiles = inBatches(db.readProfiles, batchTiming{pausePerCall: 5 * time.Millisecond})
 	db.readers = byPlace[*readerBatchers]{db.newReaderBatchers(), db.newReaderBatchers()}
 }
 
@@ -185,9 +187,9 @@ func checkServer(ctx context.Context, pool *pgxpool.Pool) error {
 }
 
 func checkCompatible(version int, versionText, encoding string) error {
-	if version < MinServerVersion {
+	if version/10000 < OldestPostgres {
 		return fmt.Errorf("connect to database: Postgres %s is too old, %d or newer is needed",
-			versionText, MinServerVersion/10000)
+			versionText, SupportedPostgres)
 	}
 	if encoding != "UTF8" {
 		return fmt.Errorf("connect to database: its encoding is %s, make it with ENCODING 'UTF8' TEMPLATE template0",

@@ -7,7 +7,7 @@ import (
 
 // selectDiagnosis has a column for each field of Diagnosis, in the same order. A connection limit of -1 means none.
 var selectDiagnosis = query(`
-	SELECT current_setting('server_version'),
+	SELECT current_setting('server_version'), current_setting('server_version_num')::int / 10000,
 		to_regclass('actor_lease') IS NOT NULL,
 		(SELECT count(*) FROM pg_tables
 			WHERE schemaname IN (current_schema(), '` + JobSchema + `') AND NOT pg_has_role(tableowner, 'MEMBER')),
@@ -21,6 +21,7 @@ var selectDiagnosis = query(`
 // Diagnosis has facts about the Postgres server that help an operator to find configuration problems.
 type Diagnosis struct {
 	Version        string
+	MajorVersion   int
 	HasTables      bool          // a server has migrated the database
 	TablesOfOthers int           // tables that migrations cannot change, because they belong to another role
 	MaxConnections int           // how many this role could open if nobody else had any
@@ -46,7 +47,7 @@ func (db *DB) Diagnose(ctx context.Context) (Diagnosis, error) {
 	var d Diagnosis
 	var clock time.Time
 	row := db.pool.QueryRow(ctx, selectDiagnosis)
-	err := row.Scan(&d.Version, &d.HasTables, &d.TablesOfOthers, &d.MaxConnections, &d.Connections, &d.FoldsCase, &clock)
+	err := row.Scan(&d.Version, &d.MajorVersion, &d.HasTables, &d.TablesOfOthers, &d.MaxConnections, &d.Connections, &d.FoldsCase, &clock)
 	d.ClockAhead = time.Until(clock)
 	return d, TranslateError(err, "examine the database")
 }

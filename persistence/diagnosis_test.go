@@ -1,6 +1,7 @@
 package persistence_test
 
 import (
+	"strconv"
 	"strings"
 	"testing"
 
@@ -14,7 +15,8 @@ func TestDiagnose(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
 	d, err := db.Diagnose(t.Context())
-	if err != nil || !d.HasTables || d.TablesOfOthers != 0 || d.MaxConnections < 50 || d.ClockAhead > 0 || !strings.Contains(d.Version, ".") {
+	if err != nil || !d.HasTables || d.TablesOfOthers != 0 || d.MaxConnections < 50 || d.ClockAhead > 0 ||
+		!strings.HasPrefix(d.Version, strconv.Itoa(d.MajorVersion)+".") {
 		t.Errorf("%+v, %v", d, err)
 	}
 	var name string

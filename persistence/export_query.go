@@ -23,13 +23,15 @@ var (
 		SELECT json_build_object('deviceName', name, 'network', network, 'usedAt', ` + iso("used_at") + `)
 		FROM known_device WHERE user_id = $1 ORDER BY used_at, name, network`)
 	exportAppearance = query(`
-		SELECT json_build_object('themeMode', theme_mode, 'accentColor', accent_color, 'intensity', intensity)
+		SELECT json_build_object('themeMode', theme_mode, 'accentColor', accent_color, 'intensity', intensity, 'baseColor', base_color,
+			'matchSystem', match_system, 'loadRemoteContent', load_remote_content, 'darkTheme', dark_theme, 'lightTheme', light_theme,
+			'customDark', custom_dark, 'customLight', custom_light)
 		FROM user_appearance_settings WHERE user_id = $1`)
 	exportNotifications = query(`
 		SELECT json_build_object('desktopEnabled', desktop_enabled, 'playSound', play_sound, 'soundType', sound_type,
 			'doNotDisturb', do_not_disturb, 'dndStartTime', dnd_start_time, 'dndEndTime', dnd_end_time, 'timeZone', time_zone,
 			'defaultChannelLevel', default_channel_level, 'overridesCommunities', overrides_communities,
-			'dmNotifications', dm_notifications)
+			'dmNotifications', dm_notifications, 'friendRequestNotifications', friend_request_notifications)
 		FROM user_notification_settings WHERE user_id = $1`)
 	exportMemberships = query(`
 		SELECT json_build_object('communityId', c.id, 'name', c.name, 'joinedAt', ` + iso("m.joined_at") + `, ` + muteFields("m") + `,
@@ -78,7 +80,7 @@ var (
 			'directMessageGroupId', shown.direct_message_group_id,
 			` + channelNames + `)` + exportedFiles)
 	exportClips = query(withReadable + `
-		SELECT json_build_object('id', r.id, 'fileId', r.file_id, 'channelId', r.channel_id,
+		SELECT json_build_object('id', r.id, 'name', r.name, 'fileId', r.file_id, 'channelId', r.channel_id,
 			'durationSeconds', r.duration_seconds, 'isPublic', r.is_public, 'capturedAt', ` + iso("r.captured_at") + `,
 			` + channelNames + `)
 		FROM replay_clip r JOIN file f ON f.id = r.file_id LEFT JOIN readable ON readable.id = r.channel_id

@@ -30,6 +30,9 @@ func NotifyIn(ctx context.Context, tx pgx.Tx, now protocol.Instant, who Attendan
 	return r, err
 }
 
+// SilenceTimeout is silenceTimeout.
+const SilenceTimeout = silenceTimeout
+
 // CheckCompatible is checkCompatible.
 var CheckCompatible = checkCompatible
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"net/netip"
 	"runtime"
 	"slices"
 	"strings"
@@ -87,12 +88,15 @@ func (f *failover) connected(c *pgconn.PgConn) {
 }
 
 // limitSilence is a net.Dialer.Control that makes Linux close a connection whose peer does not respond for silenceTimeout.
-func limitSilence(network, _ string, c syscall.RawConn) error {
+// Linux also closes it if the server is too busy for that long to read more of a large batch. So a server at a loopback address,
+// which can't become unreachable, has no limit.
+func limitSilence(_, address string, c syscall.RawConn) error {
 	const tcpUserTimeout = 18 // TCP_USER_TIMEOUT of Linux, which package syscall lacks
-	if runtime.GOOS != "linux" || !strings.HasPrefix(network, "tcp") {
+	peer, err := netip.ParseAddrPort(address)
+	isLocal := err != nil || peer.Addr().IsLoopback() // the address of a Unix socket is a path
+	if runtime.GOOS != "linux" || isLocal {
 		return nil
 	}
-	var err error
 	controlErr := c.Control(func(fd uintptr) {
 		err = syscall.SetsockoptInt(int(fd), syscall.IPPROTO_TCP, tcpUserTimeout, int(silenceTimeout.Milliseconds()))
 	})

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -107,5 +108,17 @@ func TestUnresponsiveServerIsSkipped(t *testing.T) {
 			_ = c.Close()
 		}
 		t.Errorf("the next connection: %v, want an error without an attempt", err)
+	}
+}
+
+// A server that is busy with the first statement of a batch doesn't read the rest, which is larger than the buffers of the socket.
+func TestBusyLocalServerIsNotLost(t *testing.T) {
+	testenv.Part(t, "packages")
+	t.Parallel()
+	var batch pgx.Batch
+	batch.Queue(`SELECT pg_sleep($1)`, 1.2*persistence.SilenceTimeout.Seconds())
+	batch.Queue(`SELECT length($1::bytea)`, make([]byte, 32<<20))
+	if err := pgtest.Empty(t).Pool().SendBatch(t.Context(), &batch).Close(); err != nil {
+		t.Fatal(err)
 	}
 }

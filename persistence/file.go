@@ -13,7 +13,7 @@ const (
 	// fileColumns are the columns of protocol.File.
 	fileColumns = `f.id, f.filename, f.mime_type, f.file_type, f.size, f.checksum, f.uploaded_by, f.uploaded_at,
 	f.deleted_at, f.resource_type, f.user_id, f.community_id, f.message_id, f.storage_type, f.width, f.height, f.memo, f.description,
-	coalesce(f.may_have_location, false)`
+	` + hasThumbnail + `, coalesce(f.may_have_location, false)`
 
 	// grantColumns are the columns of protocol.FileGrant: a file with the paths of its bytes and of its thumbnail.
 	grantColumns = fileColumns + `, f.storage_path, coalesce(f.thumbnail_path, ''), f.may_have_metadata OR ` + mayBeUncheckedPhoto
@@ -68,11 +68,17 @@ var (
 		SELECT $1, $2, $3, $4, $5, $6, u.id, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19
 		FROM app_user u WHERE u.id = $7 AND $5 <= ` + quotaLeft + ` FOR NO KEY UPDATE`)
 
+	// readsMessageChannel is an SQL condition: the user $1 may read the channel of the message m. Instance owners may read all
+	// channels, but no DMs.
+	readsMessageChannel = `(` + readsChannel("$1", "m.channel_id") + ` OR ` + isInstanceOwner + ` AND NOT ` + lacksFactor("$1") + `
+		AND ` + RowExists(`FROM channel any_channel WHERE any_channel.id = m.channel_id AND any_channel.deleted_at IS NULL
+			AND `+isLiveCommunity("any_channel.community_id")) + `)`
+
 	// seesAttachment is an SQL condition: the user $1 may read a message that shows the file f, or the webhook $1 has sent it.
 	seesAttachment = `EXISTS (SELECT FROM message_attachment a JOIN message m ON m.id = a.message_id
 		WHERE a.file_id = f.id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND (
 			EXISTS (SELECT FROM direct_message_group_member s WHERE s.user_id = $1 AND s.group_id = m.direct_message_group_id)
-			OR ` + readsChannel("$1", "m.channel_id") + ` OR m.extra ->> 'webhookId' = $1::uuid::text))`
+			OR ` + readsMessageChannel + ` OR m.extra ->> 'webhookId' = $1::uuid::text))`
 
 	// showingCommunity is an SQL expression: a community whose picture is the file f. DESC puts those of the user $1 first.
 	showingCommunity = `(SELECT o.id FROM community o WHERE o.avatar_file_id = f.id OR o.banner_file_id = f.id
@@ -87,7 +93,7 @@ var (
 			c.id IS NOT NULL AND c.deleted_at IS NULL AS channel_exists,
 			coalesce(` + isGated + `, false) AS channel_private,
 			EXISTS (SELECT FROM channel_membership s WHERE s.user_id = $1 AND s.channel_id = m.channel_id) AS channel_member,
-			` + readsChannel("$1", "m.channel_id") + ` AS reads_channel,
+			` + readsMessageChannel + ` AS reads_channel,
 			EXISTS (SELECT FROM direct_message_group_member s
 				WHERE s.user_id = $1 AND s.group_id = m.direct_message_group_id) AS group_member,
 			home.id IS NOT NULL AS has_community,

@@ -46,6 +46,9 @@ var (
 	// selectBannedFromAny returns whether $1 is banned from a community of one of the users $2, and shares no other with them.
 	selectBannedFromAny = anyRecipient(isBannedFromCommunityOf("recipient", "sender") + ` AND NOT ` + shareCommunity("recipient", "sender"))
 
+	selectWantsRequestAlerts = query(`
+		SELECT NOT EXISTS (SELECT FROM user_notification_settings WHERE user_id = $1 AND NOT friend_request_notifications)`)
+
 	selectIsPlaceholder = query(`SELECT placeholder FROM app_user WHERE id = $1`)
 
 	selectFriendshipByID = query(`SELECT ` + friendshipColumns + ` FROM friendship f WHERE f.id = $1`)
@@ -135,6 +138,11 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		return err
 	})
 	return f, db.alertIfOverBudget(ctx, f.UserAID, TranslateError(err, "request friend"))
+}
+
+// WantsFriendRequestAlerts returns a user's setting friendRequestNotifications, which is on by default.
+func (db *DB) WantsFriendRequestAlerts(ctx context.Context, user protocol.UserID) (bool, error) {
+	return readRowOrZero(ctx, db, "read the setting for friend requests", pgx.RowTo[bool], selectWantsRequestAlerts, user)
 }
 
 var errFriendRequestNotAllowed = protocol.Forbidden(protocol.ReasonFriendRequestNotAllowed, "Cannot send friend request to this user")

@@ -61,8 +61,9 @@ const (
 const setupTokenName = "onboarding/setup-token"
 
 var (
-	// EnsureSettings inserts the only row of the table. The column singleton is unique and always true.
-	EnsureSettings = query(`INSERT INTO instance_settings (id) VALUES ($1) ON CONFLICT (singleton) DO NOTHING`)
+	// EnsureSettings inserts the only row of the table. The column singleton is unique and always true. The name is
+	// what a new server calls itself until it is set up.
+	EnsureSettings = query(`INSERT INTO instance_settings (id, name) VALUES ($1, 'Rookery') ON CONFLICT (singleton) DO NOTHING`)
 
 	selectInstance = query(`
 		SELECT s.id, s.name, s.description, s.registration_mode, s.default_storage_quota_bytes, s.max_file_size_bytes,

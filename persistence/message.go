@@ -30,7 +30,7 @@ const messageTable = ` FROM message m LEFT JOIN LATERAL (
 // attachmentText is an SQL expression. It writes the file f as the JSON of a protocol.Attachment: {"id":"…", …}.
 const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filename) || ',"mimeType":' || to_json(f.mime_type)
 	|| ',"fileType":"' || f.file_type || '","size":' || f.size || ',"hasThumbnail":'
-	|| CASE WHEN f.thumbnail_path IS NULL THEN 'false' ELSE 'true' END
+	|| ` + hasThumbnail + `::text
 	|| ',"width":' || coalesce(nullif(f.width, 0)::text, 'null') || ',"height":' || coalesce(nullif(f.height, 0)::text, 'null')
 	|| ` + fileDetailsText + ` || '}'`
 

@@ -32,8 +32,8 @@ func TestMigrateTwice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// 84 tables have the data of users, 68 are internal, and one has the versions of the migrations.
-	if want := 84 + 68 + 1; tables != want {
+	// 85 tables have the data of users, 69 are internal, and one has the versions of the migrations.
+	if want := 85 + 69 + 1; tables != want {
 		t.Errorf("%d tables, want %d", tables, want)
 	}
 }

@@ -226,7 +226,8 @@ func (db *DB) ClearNotifications(ctx context.Context, user protocol.UserID) (pro
 
 const (
 	settingsColumns = `s.id, s.user_id, s.desktop_enabled, s.play_sound, s.sound_type, s.do_not_disturb, s.dnd_start_time, s.dnd_end_time,
-	s.default_channel_level, s.dm_notifications, s.time_zone, s.time_zone, s.created_at, s.updated_at, s.overrides_communities`
+	s.default_channel_level, s.dm_notifications, s.time_zone, s.time_zone, s.created_at, s.updated_at, s.overrides_communities,
+	s.friend_request_notifications`
 	overrideColumns = `o.id, o.user_id, o.channel_id, o.level, o.created_at, o.updated_at`
 )
 
@@ -237,19 +238,25 @@ var (
 	// instead, "is a value given" and the value: $8 and $9, $10 and $11, $14 and $15.
 	changeNotificationSettings = query(`
 		INSERT INTO user_notification_settings AS s (id, user_id, created_at, updated_at, desktop_enabled, play_sound, sound_type, do_not_disturb,
-			dnd_start_time, dnd_end_time, default_channel_level, dm_notifications, time_zone, overrides_communities)
+			dnd_start_time, dnd_end_time, default_channel_level, dm_notifications, time_zone, overrides_communities,
+			friend_request_notifications)
 		VALUES ($1, $2, $3, $3, coalesce($4, true), coalesce($5, true), coalesce($6, 'default'), coalesce($7, false),
-			$9, $11, coalesce($12, 'mentions'), coalesce($13, true), $15, coalesce($16, false))
+			$9, $11, coalesce($12, 'mentions'), coalesce($13, true), $15, coalesce($16, false), coalesce($17, true))
 		ON CONFLICT (user_id) DO UPDATE SET updated_at = $3, desktop_enabled = coalesce($4, s.desktop_enabled),
 			play_sound = coalesce($5, s.play_sound), sound_type = coalesce($6, s.sound_type), do_not_disturb = coalesce($7, s.do_not_disturb),
 			dnd_start_time = CASE WHEN $8 THEN $9 ELSE s.dnd_start_time END,
 			dnd_end_time = CASE WHEN $10 THEN $11 ELSE s.dnd_end_time END,
 			default_channel_level = coalesce($12, s.default_channel_level), dm_notifications = coalesce($13, s.dm_notifications),
 			time_zone = CASE WHEN $14 THEN $15 ELSE s.time_zone END,
-			overrides_communities = coalesce($16, nullif($12, s.default_channel_level) = 'mentions', s.overrides_communities)
+			overrides_communities = coalesce($16, nullif($12, s.default_channel_level) = 'mentions', s.overrides_communities),
+			friend_request_notifications = coalesce($17, s.friend_request_notifications)
 		RETURNING ` + settingsColumns)
 
 	selectOverride = query(`SELECT ` + overrideColumns + ` FROM channel_notification_override o WHERE o.user_id = $1 AND o.channel_id = $2`)
+
+	selectOwnOverrides = query(withReadable + `
+		SELECT ` + overrideColumns + ` FROM channel_notification_override o JOIN readable ON readable.id = o.channel_id
+		WHERE o.user_id = $1 ORDER BY o.created_at, o.id`)
 
 	upsertOverride = query(`
 		INSERT INTO channel_notification_override AS o (id, user_id, channel_id, level, created_at, updated_at)
@@ -276,12 +283,18 @@ func (db *DB) ChangeNotificationSettings(
 	return readRowOrZero(ctx, db, "change notification settings", scanStruct[protocol.NotificationSettings], changeNotificationSettings,
 		protocol.NewRandomID[protocol.AnyID](), user, at, c.DesktopEnabled, c.PlaySound, c.SoundType, c.DoNotDisturb, // $1 to $7
 		c.DNDStartTime.Given, c.DNDStartTime.Value, c.DNDEndTime.Given, c.DNDEndTime.Value, // $8 to $11
-		c.DefaultChannelLevel, c.DMNotifications, c.TimeZone.Given, c.TimeZone.Value, c.OverridesCommunities) // $12 to $16
+		c.DefaultChannelLevel, c.DMNotifications, c.TimeZone.Given, c.TimeZone.Value, c.OverridesCommunities, // $12 to $16
+		c.FriendRequestNotifications)
 }
 
 // ChannelOverride reads the notification level that a user has set for a channel; nil: the user's default level applies.
 func (db *DB) ChannelOverride(ctx context.Context, user protocol.UserID, channel protocol.ChannelID) (*protocol.ChannelOverride, error) {
 	return readRowOrNil(ctx, db, "read level of channel", scanStruct[protocol.ChannelOverride], selectOverride, user, channel)
+}
+
+// ChannelOverrides lists the notification levels that a user has set for channels that the user can read.
+func (db *DB) ChannelOverrides(ctx context.Context, user protocol.UserID) ([]protocol.ChannelOverride, error) {
+	return listRows(ctx, db, "list levels of channels", scanStruct[protocol.ChannelOverride], selectOwnOverrides, user)
 }
 
 // SetChannelOverride sets the notification level of a user for a channel.

@@ -15,6 +15,7 @@ type NotificationEvent struct {
 	ID             int64
 	Added          *protocol.AddedNotifications     // nil: none
 	NoLongerUnread []protocol.WithdrawnNotification // notifications that were read, dismissed or deleted
+	MayClearPushes bool                             // a phone of a user in NoLongerUnread shows a push
 	// Receipt is a user's new read receipt, as the JSON that clients get in readReceiptUpdated; nil: none. If it is set,
 	// all of NoLongerUnread belongs to that user, whose devices receive the list first and then the receipt.
 	Receipt json.RawMessage
@@ -73,7 +74,8 @@ var (
 		), taken AS (
 			DELETE FROM notification_event WHERE id = ANY (ARRAY (SELECT id FROM oldest WHERE fits)) RETURNING *
 		)
-		SELECT EXISTS (SELECT FROM oldest WHERE NOT fits), id, added, read_ids, user_ids, receipt, staff_message_id
+		SELECT EXISTS (SELECT FROM oldest WHERE NOT fits), id, added, read_ids, user_ids, receipt, staff_message_id,
+			` + hasShownPushes("taken.user_ids") + `
 		FROM (SELECT) AS always LEFT JOIN taken ON true ORDER BY id`)
 
 	// markAlreadyRead marks each of the notifications $1 as read if its user has read the message, and stores an event
@@ -170,7 +172,7 @@ func (db *DB) scanEvent(row pgx.CollectableRow, more *bool) (e NotificationEvent
 	var ids []protocol.AnyID    // of notifications that are no longer unread
 	var users []protocol.UserID // users[i] has the notification ids[i]
 	var eventID *int64
-	if err := row.Scan(more, &eventID, &added, &ids, &users, &e.Receipt, &e.staffMessageID); err != nil {
+	if err := row.Scan(more, &eventID, &added, &ids, &users, &e.Receipt, &e.staffMessageID, &e.MayClearPushes); err != nil {
 		return e, err
 	}
 	e.ID = protocol.ValueOr(eventID, 0)

@@ -57,7 +57,10 @@ func (db *DB) PasswordHash(ctx context.Context, user protocol.UserID) (string, e
 
 // RenewPasswordHash replaces the hash old by a new hash of the same password. It does nothing if another hash is stored.
 func (db *DB) RenewPasswordHash(ctx context.Context, user protocol.UserID, old, renewed string) error {
-	return db.exec(ctx, "renew password hash", renewPasswordHash, user, old, renewed)
+	b := &pgx.Batch{}
+	b.Queue(renewPasswordHash, user, old, renewed)
+	b.Queue(recordRenewedHash, user, old, renewed)
+	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "renew password hash")
 }
 
 // PasswordChange describes a new password of an account.

@@ -303,7 +303,7 @@ func (m *communityModel) queueComparison(b *pgx.Batch, u userModel, i int) {
 }
 
 // Every query that depends on who may read a channel follows package rules, for every kind of user in every kind of
-// channel. The table names the three that deliberately ask something else.
+// channel. The table names those that deliberately ask something else.
 func TestQueriesFollowRules(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
@@ -351,11 +351,11 @@ func TestQueriesFollowRules(t *testing.T) {
 			for i, c := range m.channels {
 				exists, reads := !m.deleted && !c.deleted, m.reads(u, i)
 				for query, want := range map[string]bool{
-					"events": reads, "unread": reads, "overview": reads, "unstored": reads, "file": reads, "read by": reads,
+					"events": reads, "unread": reads, "overview": reads, "unstored": reads, "read by": reads,
 					// Nobody is notified who can't log in.
 					"notified": reads && !u.banned,
-					// An export is a request, and those of instance owners may read everything.
-					"export": reads || exists && u.instanceOwner,
+					// An export and a download are requests, and those of instance owners may read everything.
+					"export": reads || exists && u.instanceOwner, "file": reads || exists && u.instanceOwner,
 				} {
 					if got := seen[query+c.id.String()]; got != want {
 						t.Errorf("%s, %+v, community deleted: %t: %s is %t", names[n], c, deleted, query, got)

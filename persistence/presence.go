@@ -48,7 +48,7 @@ type PresenceAudience struct {
 
 // PresenceAudience reads the audience of a user. Concurrent calls may share the result, so do not change it.
 func (db *DB) PresenceAudience(ctx context.Context, user protocol.UserID) (PresenceAudience, error) {
-	audience, _, err := db.presenceAudiences.get(ctx, user) // concurrent calls share one query
+	audience, _, err := db.presenceAudiences(ctx, user) // concurrent calls share one query
 	return audience, TranslateError(err, "list friends and groups of "+user.String())
 }
 

@@ -130,8 +130,6 @@ func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c Prof
 	return replaced, nil
 }
 
-const appearanceColumns = `s.id, s.user_id, s.theme_mode, s.accent_color, s.intensity, s.created_at, s.updated_at`
-
 // ensureSettings returns a query for the columns of the row s of the user $2. It writes only if there is none, and then inserts
 // one with the ID $1 at the time $3. The update changes nothing, but DO NOTHING would not return a concurrent call's row.
 func ensureSettings(table, columns string) string {
@@ -144,29 +142,4 @@ func ensuredSettings(table string) string {
 		INSERT INTO %[1]s AS s (id, user_id, created_at, updated_at) SELECT $1, $2, $3, $3 WHERE NOT EXISTS (SELECT FROM found_%[1]s)
 		ON CONFLICT (user_id) DO UPDATE SET updated_at = s.updated_at RETURNING *
 	), own_%[1]s AS (TABLE found_%[1]s UNION ALL TABLE new_%[1]s)`, table)
-}
-
-var (
-	ensureAppearance = ensureSettings("user_appearance_settings", appearanceColumns)
-
-	// changeAppearance sets the values that are not null. A new row gets the defaults for the others.
-	changeAppearance = query(`
-		INSERT INTO user_appearance_settings AS s (id, user_id, created_at, updated_at, theme_mode, accent_color, intensity)
-		VALUES ($1, $2, $3, $3, coalesce($4, 'dark'), coalesce($5, 'blue'), coalesce($6, 'minimal'))
-		ON CONFLICT (user_id) DO UPDATE SET updated_at = $3, theme_mode = coalesce($4, s.theme_mode),
-			accent_color = coalesce($5, s.accent_color), intensity = coalesce($6, s.intensity)
-		RETURNING ` + appearanceColumns)
-)
-
-// Appearance reads the appearance settings of a user. The first call stores the defaults.
-func (db *DB) Appearance(ctx context.Context, user protocol.UserID, at protocol.Instant) (protocol.Appearance, error) {
-	return readRowOrZero(ctx, db, "read appearance settings", scanStruct[protocol.Appearance], ensureAppearance,
-		protocol.NewRandomID[protocol.AnyID](), user, at)
-}
-
-// ChangeAppearance changes the settings that are not nil in c.
-func (db *DB) ChangeAppearance(ctx context.Context, user protocol.UserID, c protocol.UpdateAppearance,
-	at protocol.Instant) (protocol.Appearance, error) {
-	return readRowOrZero(ctx, db, "change appearance settings", scanStruct[protocol.Appearance], changeAppearance,
-		protocol.NewRandomID[protocol.AnyID](), user, at, c.ThemeMode, c.AccentColor, c.Intensity)
 }

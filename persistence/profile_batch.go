@@ -13,7 +13,7 @@ type userList = *[]protocol.UserID
 
 // Profiles is PublicUsers for clients. Concurrent calls share a statement, because all readers of a page ask for its authors.
 func (db *DB) Profiles(ctx context.Context, ids []protocol.UserID) ([]protocol.PublicUser, error) {
-	found, _, err := db.profiles.get(ctx, &ids)
+	found, _, err := db.profiles(ctx, &ids)
 	return found, err
 }
 

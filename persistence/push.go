@@ -69,6 +69,16 @@ var (
 	selectSubscriptions = query(`SELECT ` + subscriptionColumns + `
 		FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)
 
+	selectSubscriptionsByID = query(`SELECT ` + subscriptionColumns + ` FROM push_subscription s WHERE s.id = ANY ($1)`)
+
+	selectFriendRequestRecipients = query(`
+		SELECT a.id, a.username, a.display_name, a.avatar_file_id, f.created_at, ` + recipientColumns + `
+		FROM friendship f JOIN app_user a ON a.id = f.user_a_id
+		JOIN app_user u ON u.id = f.user_b_id AND NOT u.banned AND u.leaving_at IS NULL
+		JOIN push_subscription s ON s.user_id = u.id LEFT JOIN user_notification_settings t ON t.user_id = u.id
+		WHERE f.id = $1 AND f.status = 'PENDING' AND coalesce(t.friend_request_notifications, true)
+			AND ` + acceptsPushes("u.id", "NULL::uuid", "NULL::uuid", "NULL::uuid"))
+
 	// selectCallRecipients returns the subscriptions of those members of the group $1 who would be notified of a direct
 	// message from the user $2.
 	selectCallRecipients = query(`
@@ -109,6 +119,11 @@ func (db *DB) VAPID(ctx context.Context) (VAPID, error) {
 // PushSubscriptions lists the push subscriptions of a user.
 func (db *DB) PushSubscriptions(ctx context.Context, user protocol.UserID) ([]protocol.PushSubscription, error) {
 	return listRows(ctx, db, "list push subscriptions of "+user.String(), scanStruct[protocol.PushSubscription], selectSubscriptions, user)
+}
+
+// PushSubscriptionsByID reads those of some subscriptions that still exist.
+func (db *DB) PushSubscriptionsByID(ctx context.Context, ids []protocol.AnyID) ([]protocol.PushSubscription, error) {
+	return listRows(ctx, db, "read push subscriptions", scanStruct[protocol.PushSubscription], selectSubscriptionsByID, ids)
 }
 
 // SubscribeToPushes stores a push subscription for a login session of the user. If the browser (s.Endpoint) was
@@ -155,6 +170,18 @@ type CallRecipient struct {
 // CallRecipients lists the browsers that may be notified when a user starts a call in a direct message group.
 func (db *DB) CallRecipients(ctx context.Context, group protocol.GroupID, caller protocol.UserID) ([]CallRecipient, error) {
 	return listRows(ctx, db, "list recipients of a call", scanStruct[CallRecipient], selectCallRecipients, group, caller)
+}
+
+// FriendRequestRecipient is a browser to notify of a friend request.
+type FriendRequestRecipient struct {
+	Sender protocol.Author
+	SentAt protocol.Instant
+	Recipient
+}
+
+// FriendRequestRecipients lists the browsers that may be notified of a friend request. There are none unless it's pending.
+func (db *DB) FriendRequestRecipients(ctx context.Context, id protocol.FriendshipID) ([]FriendRequestRecipient, error) {
+	return listRows(ctx, db, "list recipients of a friend request", scanStruct[FriendRequestRecipient], selectFriendRequestRecipients, id)
 }
 
 // Recipients lists the browsers of users, unless their availability is "do not disturb".

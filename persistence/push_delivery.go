@@ -41,7 +41,9 @@ var (
 		WITH readable AS (
 			SELECT n.id AS id, n.user_id AS user_id, n.type, n.channel_id, n.direct_message_group_id, c.community_id, c.name,
 				a.username, coalesce(` + nicknameOf("a.id", "c.community_id") + `, a.display_name) AS display_name,
-				m.spans, ` + describedExtra + ` AS extra, ` + attachmentList + ` AS files, n.created_at, m.id AS message_id
+				m.spans, ` + describedExtra + ` AS extra, ` + attachmentList + ` AS files, n.created_at, m.id AS message_id,
+				m.parent_message_id, 0::bigint AS alert_seq, a.id AS author_id, a.avatar_file_id,
+				(SELECT name FROM direct_message_group WHERE id = n.direct_message_group_id AND is_group) AS group_name
 			FROM notification n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
@@ -63,7 +65,8 @@ var (
 	selectAlertDeliveries = query(`
 		SELECT NULL::uuid, d.user_id, 'CHANNEL_MESSAGE', x.channel_id, NULL::uuid, x.community_id, x.name,
 			a.username, coalesce(` + nicknameOf("a.id", "x.community_id") + `, a.display_name), m.spans,
-			` + describedExtra + `, ` + attachmentList + `, m.sent_at, m.id, false, ` + recipientColumns + `
+			` + describedExtra + `, ` + attachmentList + `, m.sent_at, m.id,
+			NULL::uuid, m.seq, a.id, a.avatar_file_id, NULL::text, false, ` + recipientColumns + `
 		FROM message m
 		CROSS JOIN LATERAL (SELECT ` + channelTerms + ` FROM channel c WHERE c.id = m.channel_id AND c.deleted_at IS NULL
 			AND ` + isLiveCommunity("c.community_id") + ` AND ` + defaultLevelIn("c.community_id") + ` = 'all' OFFSET 0) AS x
@@ -85,7 +88,7 @@ var (
 // transaction itself would make the commits of all nodes wait for each other.
 func (db *DB) AnnounceJobs(queues ...string) {
 	for _, queue := range queues {
-		go func() { _, _, _ = db.jobAnnouncements.get(context.Background(), queue) }()
+		go func() { _, _, _ = db.jobAnnouncements(context.Background(), queue) }()
 	}
 }
 
@@ -110,6 +113,11 @@ type Delivery struct {
 	Files             []protocol.Attachment
 	At                protocol.Instant
 	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
+	Parent            *protocol.MessageID // of a reply in a thread
+	AlertSeq          int64               // of the message, if the notification is an alert
+	AuthorID          protocol.UserID
+	AuthorAvatar      *protocol.FileID
+	GroupName         *string
 	IsGroupDM         bool
 	Recipient
 }

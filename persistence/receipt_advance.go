@@ -14,20 +14,19 @@ import (
 // readerBatchers have the statements that everyone needs who opens an announcement. The places of one batch are all
 // channels or all groups.
 type readerBatchers struct {
-	counts        batcher[unreadQuestion, unreadAnswer]
-	moves         batcher[*ReceiptRow, AdvanceResult]
-	notifications batcher[*notifiedReader, int64]
-	senders       batcher[*[]*notifiedReader, struct{}] // a key has the senders of one place
+	counts        batched[unreadQuestion, unreadAnswer]
+	moves         batched[*ReceiptRow, AdvanceResult]
+	notifications batched[*notifiedReader, int64]
+	senders       batched[*[]*notifiedReader, struct{}] // a key has the senders of one place
 }
 
 func (db *DB) newReaderBatchers() *readerBatchers {
-	r := &readerBatchers{}
-	r.counts.run, r.counts.pausePerCall = db.countUnreadPlaces, 10*time.Millisecond
-	// No screen waits for a mark.
-	r.moves.run, r.moves.pausePerCall = db.moveReceipts, 20*time.Millisecond
-	r.notifications.run, r.notifications.pausePerCall = db.markNotificationsRead, 10*time.Millisecond
-	r.senders.run, r.senders.delay = db.markSendersNotificationsRead, 10*time.Millisecond
-	return r
+	return &readerBatchers{
+		counts:        inBatches(db.countUnreadPlaces, batchTiming{pausePerCall: 10 * time.Millisecond}),
+		moves:         inBatches(db.moveReceipts, batchTiming{pausePerCall: 20 * time.Millisecond}), // no screen waits for a mark
+		notifications: inBatches(db.markNotificationsRead, batchTiming{pausePerCall: 10 * time.Millisecond}),
+		senders:       inBatches(db.markSendersNotificationsRead, batchTiming{delay: 10 * time.Millisecond}),
+	}
 }
 
 // userInPlace identifies a read receipt.
@@ -77,7 +76,7 @@ func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (Advanc
 		return r, err
 	}
 	reader := &notifiedReader{User: progress.User, In: progress.In, Seq: r.Seq, Receipt: string(receipt)}
-	r.MarkedNotifications, _, err = db.readers.forPlace(progress.In).notifications.get(ctx, reader)
+	r.MarkedNotifications, _, err = db.readers.forPlace(progress.In).notifications(ctx, reader)
 	if err != nil {
 		r.NotificationsRemain = true
 		db.log.Warn("cannot mark notifications as read: the user's badge stays until the next read",
@@ -116,7 +115,7 @@ func (db *DB) moveReceipt(ctx context.Context, p ReadProgress) (AdvanceResult, e
 	mark := &ReceiptRow{
 		ID: protocol.NewRandomID[protocol.AnyID](), User: p.User, In: p.In, Message: p.Message, Seq: p.Seq, SentAt: p.SentAt, At: p.At,
 	}
-	r, found, err := db.readers.forPlace(p.In).moves.get(ctx, mark)
+	r, found, err := db.readers.forPlace(p.In).moves(ctx, mark)
 	for pause := time.Duration(0); IsLockTimeout(err); pause = time.Second { // alone, it delays no one else
 		time.Sleep(pause)
 		var results map[*ReceiptRow]AdvanceResult
@@ -207,7 +206,7 @@ func (db *DB) MarkNotificationsRead(ctx context.Context, in protocol.Place, user
 	for i, user := range users {
 		readers[i] = &notifiedReader{User: user, In: in}
 	}
-	_, _, err := db.readers.forPlace(in).senders.get(ctx, &readers)
+	_, _, err := db.readers.forPlace(in).senders(ctx, &readers)
 	return TranslateError(err, "mark notifications as read")
 }
 

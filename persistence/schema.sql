@@ -668,6 +668,14 @@ CREATE TABLE desktop_code (
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
 );
 
+-- 00215_app_settings.sql
+CREATE TABLE dictionary_word (
+    user_id uuid NOT NULL,
+    word text COLLATE "C" NOT NULL,
+    PRIMARY KEY (user_id, word),
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+
 -- 00003_message.sql
 CREATE TABLE direct_message_group (
     id uuid NOT NULL,
@@ -1879,6 +1887,7 @@ CREATE TABLE replay_clip (
     duration_seconds integer NOT NULL,
     is_public boolean NOT NULL DEFAULT false,
     captured_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    name text,
     PRIMARY KEY (id),
     FOREIGN KEY (channel_id) REFERENCES channel(id) ON DELETE SET NULL,
     FOREIGN KEY (file_id) REFERENCES file(id) ON DELETE CASCADE,
@@ -2140,6 +2149,20 @@ CREATE TABLE server_registration (
     heartbeat_at timestamp with time zone NOT NULL DEFAULT now(),
     PRIMARY KEY (process_tag)
 );
+
+-- 00216_shown_push.sql
+CREATE TABLE shown_push (
+    subscription_id uuid NOT NULL,
+    subject_id uuid NOT NULL,
+    kind text NOT NULL,
+    sent_at timestamp(3) with time zone NOT NULL,
+    notification_id uuid,
+    alert_seq bigint NOT NULL DEFAULT 0,
+    PRIMARY KEY (subscription_id, subject_id),
+    FOREIGN KEY (subscription_id) REFERENCES push_subscription(id) ON DELETE CASCADE,
+    CHECK (kind = ANY (ARRAY['channel'::text, 'directMessage'::text, 'friendRequest'::text]))
+);
+CREATE INDEX shown_push_friendship_idx ON shown_push USING btree (subject_id) WHERE kind = 'friendRequest'::text;
 
 -- 00103_snowflake.sql
 CREATE TABLE snowflake (
@@ -2470,6 +2493,13 @@ CREATE TABLE user_appearance_settings (
     intensity text NOT NULL DEFAULT 'minimal'::text,
     created_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     updated_at timestamp(3) with time zone NOT NULL DEFAULT now(),
+    base_color text,
+    match_system boolean NOT NULL DEFAULT false,
+    load_remote_content boolean NOT NULL DEFAULT true,
+    dark_theme text,
+    light_theme text,
+    custom_dark jsonb,
+    custom_light jsonb,
     PRIMARY KEY (id),
     UNIQUE (user_id),
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
@@ -2505,6 +2535,7 @@ CREATE TABLE user_notification_settings (
     updated_at timestamp(3) with time zone NOT NULL DEFAULT now(),
     time_zone text,
     overrides_communities boolean NOT NULL DEFAULT false,
+    friend_request_notifications boolean NOT NULL DEFAULT true,
     PRIMARY KEY (id),
     UNIQUE (user_id),
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE,

@@ -224,7 +224,7 @@ func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	for _, sweep := range []string{
 		sweepSubscriptions, sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents,
-		sweepChallenges, sweepReauthentications, sweepDeletedNonces, sweepAbandoned,
+		sweepChallenges, sweepReauthentications, sweepDeletedNonces, sweepAbandoned, sweepShownPushes,
 	} {
 		b.Queue(sweep, now)
 	}

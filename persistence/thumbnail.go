@@ -8,6 +8,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// hasThumbnail is an SQL condition: the file f has a stored thumbnail, or protocol.File.IsScalable is true.
+const hasThumbnail = `(f.thumbnail_path IS NOT NULL OR f.file_type = 'IMAGE' AND f.mime_type NOT IN ('image/svg+xml', 'image/gif'))`
+
 var (
 	selectVideo = query(`
 		SELECT ` + grantColumns + ` FROM file f

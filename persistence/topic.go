@@ -46,7 +46,7 @@ type topicRow struct {
 // Topics lists the topics of the events that the sockets of a user may receive: the user, communities, channels that
 // the user may read, groups of direct messages and alias groups. Callers must not change the list.
 func (db *DB) Topics(ctx context.Context, id protocol.UserID) ([]protocol.Topic, error) {
-	topics, _, err := db.topics.get(ctx, id)
+	topics, _, err := db.topics(ctx, id)
 	return topics, TranslateError(err, "list topics of user "+id.String())
 }
 

@@ -67,11 +67,15 @@ type Readers struct {
 func (db *DB) DeleteChannel(ctx context.Context, lease Lease, id protocol.ChannelID, readers Readers, by protocol.UserID,
 	now protocol.Instant) error {
 	b := &pgx.Batch{}
+	queueChannelDeletion(b, id, readers, by, now)
+	return db.fencedBatch(ctx, lease, "delete channel", b)
+}
+
+func queueChannelDeletion(b *pgx.Batch, id protocol.ChannelID, readers Readers, by protocol.UserID, now protocol.Instant) {
 	b.Queue(deleteVisitorInvite, id, nil)
 	b.Queue(trashChannel, id, now, readers, by)
 	b.Queue(announceDeletedChannel, id)
 	b.Queue(orphanForwardsFrom, []protocol.ChannelID{id})
-	return db.fencedBatch(ctx, lease, "delete channel", b)
 }
 
 // TrashedChannels lists the channels in the trash of a community.

@@ -86,11 +86,7 @@ func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, d CommunityDelet
 	}
 	queueRowOrZero(b, &trashed, trashCommunity, d.ID, d.At, d.ByServer, d.By.UserID)
 	queueInOwnLog(b, d.ID, protocol.CommunityDelete.Name, d.By)
-	b.Queue(deleteVisitorInvites, d.ID)
-	b.Queue(trashChannelsOfCommunity, d.ID, d.At)
-	b.Queue(releaseUnlessKept, d.ID)
-	b.Queue(orphanForwardsFrom, d.Channels)
-	b.Queue(removeFromInvites, d.ID) // invites to the instance no longer add users to this community
+	queueCommunityDeletion(b, d.ID, d.Channels, d.At)
 	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, d.ID)
 	err = db.fencedBatch(ctx, lease, "delete community", b)
 	switch {
@@ -103,6 +99,15 @@ func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, d CommunityDelet
 		db.QueueSecurityNotice(ctx, trashed.Restorer, EmailCommunityDeleted, trashed.Name)
 	}
 	return aliases, err
+}
+
+// queueCommunityDeletion must follow trashCommunity.
+func queueCommunityDeletion(b *pgx.Batch, id protocol.CommunityID, channels []protocol.ChannelID, at protocol.Instant) {
+	b.Queue(deleteVisitorInvites, id)
+	b.Queue(trashChannelsOfCommunity, id, at)
+	b.Queue(releaseUnlessKept, id)
+	b.Queue(orphanForwardsFrom, channels)
+	b.Queue(removeFromInvites, id) // invites to the instance no longer add users to this community
 }
 
 // queueInOwnLog repeats an entry of the server's audit log, which the owner of a community can't read.

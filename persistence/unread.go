@@ -238,7 +238,7 @@ func (db *DB) Overview(
 	case !ask.Unread:
 		o.Communities, err = Collect(ctx, db.pool, scanLeadingFields[protocol.CommunityOverview], selectOverview, user)
 	case len(unstored) == 0: // nearly all clients that connect after a restart
-		o, _ /* found */, err = db.overviews.get(ctx, user) // one call of readOverviews serves many concurrent callers
+		o, _ /* found */, err = db.overviews(ctx, user) // one call of readOverviews serves many concurrent callers
 	default:
 		var overviews map[protocol.UserID]protocol.Overview
 		overviews, err = db.countOverviews(ctx, []protocol.UserID{user}, unstored)

@@ -69,13 +69,14 @@ func (db *DB) UnreadIn(
 func (db *DB) UnreadAtOpening(
 	ctx context.Context, user protocol.UserID, in protocol.Place, unstored protocol.ReadPosition,
 ) (protocol.Unread, protocol.ReceiptLoaded, error) {
-	counts, question := &db.readers.forPlace(in).counts, unreadQuestion{user, in, unstored}
-	answer, _, err := counts.get(ctx, question)
+	counts := db.readers.forPlace(in).counts
+	question := unreadQuestion{user, in, unstored}
+	answer, _, err := counts(ctx, question)
 	if answer.IsBehind {
 		if err := db.catchUp(ctx, user); err != nil {
 			return protocol.Unread{}, protocol.ReceiptLoaded{}, err
 		}
-		answer, _, err = counts.get(ctx, question)
+		answer, _, err = counts(ctx, question)
 	}
 	if answer.IsBehind {
 		answer.Opened.NotifiedSeq = 0

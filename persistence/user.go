@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 
@@ -28,7 +29,8 @@ var (
 	selectUsersWithCommunities = query(`
 		SELECT ` + publicUserColumns + `, ARRAY (
 			SELECT m.community_id FROM membership m JOIN community c ON c.id = m.community_id
-			WHERE m.user_id = u.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id), ` + mayBeOnlineUntil + `, u.availability
+			WHERE m.user_id = u.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id), ` + mayBeOnlineUntil + `, u.availability,
+			` + pushedAlertsOf("u.id") + `
 		FROM app_user u WHERE u.id = ANY (` + usersArg + `)`)  // usersArg is $1, an array of user IDs
 
 	// lockInstance makes registrations and the set-up of the instance wait for each other, so that only one user
@@ -91,12 +93,14 @@ type UserRows struct {
 	// Until this time the user may have sockets, judging by last_seen. 0: the user has never connected.
 	MayBeOnlineUntil protocol.Instant
 	Availability     protocol.Availability
+	PushedAlerts     map[protocol.ChannelID]int64 // the seq of the newest alert that a phone shows
 }
 
 // User reads a user with the IDs of the user's communities.
 func (db *DB) User(ctx context.Context, id protocol.UserID) (UserRows, error) {
-	r, _, err := db.users.get(ctx, id)          // calls readUsers, once for many concurrent callers; r is zero if not found
+	r, _, err := db.users(ctx, id)              // calls readUsers, once for many concurrent callers; r is zero if not found
 	r.Communities = slices.Clone(r.Communities) // other callers may have got the same slice
+	r.PushedAlerts = maps.Clone(r.PushedAlerts)
 	return r, TranslateError(err, "read user "+id.String())
 }
 
@@ -106,10 +110,13 @@ func (db *DB) readUsers(ctx context.Context, ids []protocol.UserID) (map[protoco
 	var communities []protocol.CommunityID
 	var until protocol.Instant
 	var availability protocol.Availability
-	columns := fieldPointers(&user, &communities, &until, &availability)
+	var alerts map[protocol.ChannelID]int64
+	columns := fieldPointers(&user, &communities, &until, &availability, &alerts)
 	err := db.forEachBatchedRow(ctx, selectUsersWithCommunities, []any{ids}, columns, func() {
-		users[user.ID] = UserRows{User: new(user), Communities: communities, MayBeOnlineUntil: until, Availability: availability}
-		user, communities, until = protocol.PublicUser{}, nil, 0 // so that the next row gets its own memory
+		users[user.ID] = UserRows{
+			User: new(user), Communities: communities, MayBeOnlineUntil: until, Availability: availability, PushedAlerts: alerts,
+		}
+		user, communities, until, alerts = protocol.PublicUser{}, nil, 0, nil // so that the next row gets its own memory
 	})
 	return users, err
 }

@@ -55,6 +55,7 @@ var userReferences = []userReference{
 	refer("account_language.user_id", accountRow),
 	refer("user_appearance_settings.user_id", accountRow, exportAs("appearance", exportAppearance)),
 	refer("user_notification_settings.user_id", accountRow, exportAs("notifications", exportNotifications)),
+	refer("dictionary_word.user_id", accountRow, exportAs("dictionary", exportDictionary)),
 	refer("email_summary.user_id", accountRow),
 	refer("calendar_feed.user_id", accountRow, notExported("secret")),
 	refer("instance_invite_usage.user_id", accountRow, notExported("the invite of someone else")),

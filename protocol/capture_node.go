@@ -6,9 +6,21 @@ import "time"
 type (
 	// ReplayRange selects a part of a recording.
 	ReplayRange struct {
-		Last time.Duration `json:"l"` // selects this much of the end of the recording; 0: From and To select the part
-		From time.Duration `json:"f"` // counted from the start of the HLS playlist that the recorder returned last
-		To   time.Duration `json:"t"`
+		Last     time.Duration `json:"l"` // selects this much of the end of the recording; 0: From and To select the part
+		From     time.Duration `json:"f"` // counted from the start of the HLS playlist that the recorder returned last
+		To       time.Duration `json:"t"`
+		Snapshot *AnyID        `json:"p,omitempty"` // if set, the times select a part of this snapshot
+	}
+	// TakeSnapshot asks the recorder for a snapshot. A retry with the same ID gets the same one. The answer is *Snapshot.
+	TakeSnapshot struct {
+		ID        AnyID `json:"i"`
+		Recording AnyID `json:"s"`
+	}
+	// ReadSnapshot reads at most ReplayChunk bytes of a snapshot. The answer is *ReplayPart, without data for a negative Offset.
+	ReadSnapshot struct {
+		ID        AnyID `json:"i"`
+		Recording AnyID `json:"s"`
+		Offset    int64 `json:"o"`
 	}
 	// OpenReplay asks the recorder to open a part of a recording as a video file, which the sender then reads with
 	// ReadReplay. A retry with the same ID gets the same file. The answer is *OpenedReplay.
@@ -40,6 +52,7 @@ type (
 		User      UserID      `json:"u"`
 		Channel   ChannelID   `json:"c"` // the channel whose call was recorded
 		Range     ReplayRange `json:"r"`
+		Name      string      `json:"n,omitempty"` // empty: none
 	}
 	// MadeClip describes a clip that is stored, together with its file.
 	MadeClip struct {

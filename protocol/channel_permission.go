@@ -19,7 +19,7 @@ type ChannelPermissions struct {
 	DeleteAny         bool `json:"deleteAny"`
 	SeeRemoved        bool `json:"seeRemoved"`
 
-	Restricted bool `json:"restricted,omitempty"` // the channel is private, or roles or overrides hide it from some members
+	Restricted bool `json:"restricted"` // the channel is private, or roles or overrides hide it from some members
 	// OpenToRoles means that only overrides of single members make it Restricted. They don't take public pages offline.
 	OpenToRoles bool `json:"openToRoles,omitempty"`
 

@@ -21,10 +21,11 @@ type (
 		UserID            UserID `path:"userId" json:"userId" rule:"pathID"`
 		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // ID of the previous page's last clip
 	}
-	// UpdateClip makes a clip of the caller public or private.
+	// UpdateClip renames a clip of the caller, or makes it public or private.
 	UpdateClip struct {
-		ID       AnyID `path:"clipId" json:"clipId" rule:"pathID"`
-		IsPublic *bool `json:"isPublic" rule:"optional,bool"`
+		ID       AnyID   `path:"clipId" json:"clipId" rule:"pathID"`
+		IsPublic *bool   `json:"isPublic" rule:"optional,bool"`
+		Name     *string `json:"name" rule:"optional,name,atMost=100,string"` // empty removes it; the file keeps its name
 	}
 	// DeleteClip deletes a clip of the caller, and removes it from the messages that show it.
 	DeleteClip struct {
@@ -45,15 +46,18 @@ type (
 type (
 	// Clip is an excerpt that a user has saved from the recording of their screen share.
 	Clip struct {
-		ID          AnyID      `json:"id"`
-		FileID      FileID     `json:"fileId"`
-		ChannelID   *ChannelID `json:"channelId"` // the channel whose call was recorded; null: it is deleted or hidden
-		Seconds     int        `json:"durationSeconds"`
-		IsPublic    bool       `json:"isPublic"`
-		CapturedAt  Instant    `json:"capturedAt"`
-		DownloadURL string     `json:"downloadUrl"` // a path, without the prefix /api
-		Size        int64      `json:"sizeBytes"`
-		Filename    string     `json:"filename"`
+		ID           AnyID      `json:"id"`
+		FileID       FileID     `json:"fileId"`
+		ChannelID    *ChannelID `json:"channelId"` // the channel whose call was recorded; null: it is deleted or hidden
+		Seconds      int        `json:"durationSeconds"`
+		IsPublic     bool       `json:"isPublic"`
+		CapturedAt   Instant    `json:"capturedAt"`
+		DownloadURL  string     `json:"downloadUrl"` // a path, without the prefix /api
+		Size         int64      `json:"sizeBytes"`
+		Filename     string     `json:"filename"`
+		Name         *string    `json:"name"` // null: it has none
+		HasThumbnail bool       `json:"hasThumbnail"`
+		HasVoices    bool       `json:"hasVoices"` // always false, because the server records no microphones
 	}
 	// ClipShared is the answer to ShareClip.
 	ClipShared struct {

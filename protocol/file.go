@@ -67,6 +67,7 @@ type File struct {
 	Height       *int         `json:"-" cbor:"height"`
 	Memo         *Memo        `json:"memo,omitempty"`        // only for a voice message
 	Description  string       `json:"description,omitempty"` // alt text
+	HasThumbnail bool         `json:"hasThumbnail"`          // a video gets one some time after its upload
 
 	// The server couldn't parse all of this TIFF or raw photo, so it may still have a GPS position. Ask the user before you send it.
 	MayHaveLocation bool `json:"mayHaveLocation,omitempty"`
@@ -74,6 +75,15 @@ type File struct {
 
 // ScaledWidths are the widths, in pixels, to which the server scales pictures down on request.
 var ScaledWidths = []int{96, 320, 960}
+
+// ThumbnailWidth is the one of ScaledWidths that serves as a picture's thumbnail. Apps show it about 400 points wide.
+const ThumbnailWidth = 960
+
+// IsScalable reports whether the server tries to scale a file down, and so whether it has a thumbnail from the start.
+// Browsers scale an SVG well, and a GIF may be animated. Package persistence has the same condition in SQL.
+func (f *File) IsScalable() bool {
+	return f.FileType == "IMAGE" && f.MimeType != "image/svg+xml" && f.MimeType != "image/gif"
+}
 
 // PreviewRevision increases when the server scales pictures differently, so that stored and cached versions are replaced.
 // The web client has the same number in its URLs.
@@ -159,7 +169,8 @@ var (
 		Name: "file.get", Method: "GET", Path: "/api/file/{id}", RESTOnly: true, Rate: RatePerItem,
 		Home: KindEdge, Serves: "application/octet-stream",
 	})
-	// FileThumbnail downloads the thumbnail of a file as JPEG. It fails if the file has none. A signed link can replace the token.
+	// FileThumbnail downloads the thumbnail of a file, and fails if it has none. That of a video is a JPEG. That of a picture is usually
+	// what FileGet returns for a width of 960: a JPEG, a PNG or the original. A signed link can replace the token.
 	FileThumbnail = DefineGranted[GetFile, FileGrant, None](Operation{
 		Name: "file.thumbnail", Method: "GET", Path: "/api/file/{id}/thumbnail", RESTOnly: true, Rate: RatePerItem,
 		Home: KindEdge, Serves: "image/jpeg",

@@ -32,6 +32,22 @@ func sizeLimit(mimeType string) int64 {
 	}
 }
 
+// AttachmentCaps are the largest sizes of attachments, in bytes, by their media type.
+type AttachmentCaps struct {
+	ImageBytes    int64 `json:"imageBytes"`
+	VideoBytes    int64 `json:"videoBytes"`
+	AudioBytes    int64 `json:"audioBytes"`
+	DocumentBytes int64 `json:"documentBytes"` // all other types
+}
+
+// AttachmentCapsUnder returns the largest attachments that the limit in the instance's settings allows.
+func AttachmentCapsUnder(instanceLimit int64) AttachmentCaps {
+	limit := func(kind string) int64 { return min(instanceLimit, sizeLimit(kind)) }
+	return AttachmentCaps{
+		ImageBytes: limit("image"), VideoBytes: limit("video"), AudioBytes: limit("audio"), DocumentBytes: limit("application"),
+	}
+}
+
 // CheckFileType refuses files that are too large for their media type. Unless the file is an attachment, it also refuses
 // unusual media types such as font/woff. The resource type says what the file is for, such as FileUserAvatar. Call
 // CheckResourceLimits, too, for the limits of the resource type.

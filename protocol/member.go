@@ -187,4 +187,5 @@ type UserKicked struct {
 	// the moderation log.
 	ModeratorID UserID  `json:"moderatorId"`
 	Reason      *string `json:"reason,omitempty"` // only for the user and for readers of the moderation log
+	Left        bool    `json:"left,omitempty"`   // the member has left, which only their own devices learn
 }

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"strconv"
 
-	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
+	"github.com/rookery-chat/rookery/protocol/internal/rawjson"
 )
 
 // These functions write the JSON of messages by hand. With encoding/json and its reflection, encoding would take a
@@ -71,7 +71,7 @@ func (m *Message) AppendHead(b []byte) []byte {
 	b = appendText(append(b, `,"deletedByReason":`...), m.DeletedByReason)
 	b = appendID(append(b, `,"parentMessageId":`...), m.ParentMessageID)
 	if m.ClientNonce != "" {
-		b = jsontext.AppendString(append(b, `,"clientNonce":`...), m.ClientNonce)
+		b = rawjson.AppendString(append(b, `,"clientNonce":`...), m.ClientNonce)
 	}
 	b = strconv.AppendInt(append(b, `,"replyCount":`...), int64(m.ReplyCount), 10)
 	return appendInstant(append(b, `,"lastReplyAt":`...), m.LastReplyAt)
@@ -92,7 +92,7 @@ func (m *Message) AppendReplyFields(b []byte) []byte {
 			b = appendID(append(b, `,"parentMessageId":`...), q.ParentMessageID)
 		}
 		if q.Name != "" {
-			b = jsontext.AppendString(append(b, `,"name":`...), q.Name)
+			b = rawjson.AppendString(append(b, `,"name":`...), q.Name)
 		}
 		b = append(b, '}')
 	}
@@ -112,7 +112,7 @@ func AppendSpans(b []byte, spans []Span) []byte {
 		b = appendID(append(b, `{"id":`...), &s.ID)
 		b = appendID(append(b, `,"messageId":`...), &s.MessageID)
 		b = strconv.AppendInt(append(b, `,"position":`...), int64(s.Position), 10)
-		b = jsontext.AppendString(append(b, `,"type":`...), s.Type)
+		b = rawjson.AppendString(append(b, `,"type":`...), s.Type)
 		b = appendText(append(b, `,"text":`...), s.Text)
 		b = appendID(append(b, `,"userId":`...), s.UserID)
 		b = appendText(append(b, `,"specialKind":`...), s.SpecialKind)
@@ -145,7 +145,7 @@ func AppendReactions(b []byte, list []Reaction) []byte {
 		if i > 0 {
 			b = append(b, ',')
 		}
-		b = jsontext.AppendString(append(b, `{"emoji":`...), list[i].Emoji)
+		b = rawjson.AppendString(append(b, `{"emoji":`...), list[i].Emoji)
 		b = append(b, `,"userIds":[`...)
 		for j := range list[i].UserIDs {
 			if j > 0 {
@@ -174,19 +174,19 @@ func AppendAttachments(b []byte, list []Attachment) []byte {
 		}
 		a := &list[i]
 		b = appendID(append(b, `{"id":`...), &a.ID)
-		b = jsontext.AppendString(append(b, `,"filename":`...), a.Filename)
-		b = jsontext.AppendString(append(b, `,"mimeType":`...), a.MimeType)
-		b = jsontext.AppendString(append(b, `,"fileType":`...), a.FileType)
+		b = rawjson.AppendString(append(b, `,"filename":`...), a.Filename)
+		b = rawjson.AppendString(append(b, `,"mimeType":`...), a.MimeType)
+		b = rawjson.AppendString(append(b, `,"fileType":`...), a.FileType)
 		b = strconv.AppendInt(append(b, `,"size":`...), a.Size, 10)
 		b = strconv.AppendBool(append(b, `,"hasThumbnail":`...), a.HasThumbnail)
 		b = appendNumber(append(b, `,"width":`...), a.Width)
 		b = appendNumber(append(b, `,"height":`...), a.Height)
 		if a.Memo != nil {
 			b = strconv.AppendInt(append(b, `,"memo":{"durationMs":`...), int64(a.Memo.DurationMs), 10)
-			b = append(jsontext.AppendString(append(b, `,"waveform":`...), a.Memo.Waveform), '}')
+			b = append(rawjson.AppendString(append(b, `,"waveform":`...), a.Memo.Waveform), '}')
 		}
 		if a.Description != "" {
-			b = jsontext.AppendString(append(b, `,"description":`...), a.Description)
+			b = rawjson.AppendString(append(b, `,"description":`...), a.Description)
 		}
 		b = append(b, '}')
 	}
@@ -229,5 +229,5 @@ func appendText(b []byte, s *string) []byte {
 	if s == nil {
 		return append(b, "null"...)
 	}
-	return jsontext.AppendString(b, *s)
+	return rawjson.AppendString(b, *s)
 }

@@ -103,6 +103,8 @@ type NotificationSettings struct {
 
 	// OverridesCommunities says that the user has chosen the level "mentions". Without it, that level follows each community's default.
 	OverridesCommunities bool `json:"overridesCommunities,omitempty"`
+
+	FriendRequestNotifications bool `json:"friendRequestNotifications"` // the apps of Semaphore Chat alert on a friend request
 }
 
 // ChannelOverride is a user's notification level for one channel. It overrides the user's default level.
@@ -150,6 +152,8 @@ type (
 
 		// Without OverridesCommunities, changing DefaultChannelLevel to "mentions" turns it on. Repeating the level doesn't.
 		OverridesCommunities *bool `json:"overridesCommunities,omitempty" rule:"optional,bool"`
+
+		FriendRequestNotifications *bool `json:"friendRequestNotifications,omitempty" rule:"optional,bool"`
 	}
 	// GetChannelOverride returns the caller's notification level for a channel, or null if none is set.
 	GetChannelOverride struct {
@@ -176,6 +180,11 @@ type (
 		CustomMessage string `json:"customMessage" rule:"optional,string"` // ignored
 	}
 )
+
+// NeededRevision implements RevisionDependent.
+func (r UpdateNotificationSettings) NeededRevision() Revision {
+	return revisionIf(r.FriendRequestNotifications != nil, 10)
+}
 
 // TestNotification is the answer to SendTestNotification.
 type TestNotification struct {
@@ -229,6 +238,10 @@ var (
 	NotificationSettingsUpdate = Define[UpdateNotificationSettings, NotificationSettings](Operation{
 		Name: "notification.updateSettings", Method: "PUT", Path: "/api/notifications/settings",
 		Home: KindUser, Key: KeyCaller,
+	})
+	// NotificationOverrideList returns the caller's notification levels for all channels that the caller can read.
+	NotificationOverrideList = Define[None, []ChannelOverride](Operation{
+		Name: "notification.overrides", Method: "GET", Path: "/api/notifications/channel-overrides", Home: KindEdge,
 	})
 	NotificationOverrideGet = DefineGranted[GetChannelOverride, OverrideGrant, *ChannelOverride](Operation{
 		Name: "notification.override", Method: "GET", Path: "/api/notifications/channels/{channelId}/override",

@@ -102,6 +102,8 @@ type ConfirmNotices struct{}
 // AskOnlineMembers asks a community which of its members are online. The answer is *OnlineMembers.
 type AskOnlineMembers struct {
 	Users []UserID `json:"u"` // only ask about these; nil: about all members
+	// With IsBounded, an answer about all members has at most MaxOnlineMembers users. Nodes of revision 9 ignore it.
+	IsBounded bool `json:"b,omitempty"`
 }
 
 // OnlineMembers lists members of a community who are online.
@@ -109,6 +111,7 @@ type OnlineMembers struct {
 	Users       []UserID         `json:"u"`
 	Unavailable []MemberPresence `json:"v,omitempty"` // those of Users who are idle or don't want to be disturbed
 	Members     int              `json:"n,omitempty"` // online or not
+	LeftOut     int              `json:"l,omitempty"` // online, but not in Users; see IsBounded
 }
 
 // ListenersChanged says that plain messages may notify other users than before. A user actor passes it on to the user's

@@ -13,7 +13,7 @@ type OnboardingStatus struct {
 	SetupToken string `json:"setupToken,omitempty"` // for SetupInstance; absent when the server is set up
 
 	// SetupTokenRequired means that this caller gets no SetupToken, and needs the one in the link that the server prints.
-	SetupTokenRequired bool `json:"setupTokenRequired,omitempty"`
+	SetupTokenRequired bool `json:"setupTokenRequired"`
 }
 
 // SetupInstance creates the first instance owner and, by default, a first community. It works once.
@@ -46,21 +46,29 @@ type SetupDone struct {
 	DefaultCommunityID *CommunityID `json:"defaultCommunityId,omitempty"`
 }
 
+// SemaphoreAPILevel says which features of Semaphore Chat its apps may use here: those of its version 0.16.
+const SemaphoreAPILevel = 1
+
 // PublicSettings are the settings that everybody may see.
 type PublicSettings struct {
 	Name             string `json:"name"`
+	APILevel         int    `json:"apiLevel"` // which features the apps of Semaphore Chat may use
 	RegistrationMode string `json:"registrationMode" enum:"OPEN,INVITE_ONLY,CLOSED"`
 	MaxFileSizeBytes int64  `json:"maxFileSizeBytes"`
 
+	AttachmentTypeCaps AttachmentCaps `json:"attachmentTypeCaps"`
+	MaxMessageLength   int            `json:"maxMessageLength"` // in code points
+
 	SSOProviders        []PublicSSOProvider `json:"ssoProviders,omitempty"`
-	SSORequired         bool                `json:"ssoRequired,omitempty"`         // see RequireSSO
-	DesktopBrowserLogin bool                `json:"desktopBrowserLogin,omitempty"` // see AuthorizeDesktop
+	SSORequired         bool                `json:"ssoRequired,omitempty"` // see RequireSSO
+	DesktopBrowserLogin bool                `json:"desktopBrowserLogin"`   // see AuthorizeDesktop
+	AppBrowserLogin     bool                `json:"appBrowserLogin"`       // the same for the Android app of Semaphore Chat
 
 	MemberInvites        bool `json:"memberInvites,omitempty"`        // as in InstanceSettings
 	AllowsPublishing     bool `json:"allowsPublishing,omitempty"`     // as in InstanceSettings
 	MessageRetentionDays *int `json:"messageRetentionDays,omitempty"` // messages are deleted after this many days; absent: never
-	GIFSearchEnabled     bool `json:"gifSearchEnabled,omitempty"`     // the operator has configured a provider of GIFs
-	PasswordResetEnabled bool `json:"passwordResetEnabled,omitempty"` // the server sends email
+	GIFSearchEnabled     bool `json:"gifSearchEnabled"`               // the operator has configured a provider of GIFs
+	PasswordResetEnabled bool `json:"passwordResetEnabled"`           // the server sends email
 	HasTerms             bool `json:"hasTerms,omitempty"`             // the server has terms of use
 }
 

@@ -118,6 +118,7 @@ const (
 	RateVisitorFile // the files of public pages
 
 	RateEventChange // changes of scheduled events, each of which all members receive
+	RateSnapshot    // snapshots of a recording, each of which reads the index of all its segments
 )
 
 // EventGroup names a set of Socket.IO events that share a rate limit.
@@ -260,6 +261,8 @@ type CommandParts struct {
 }
 
 // Parts implements AnyCommand. Add no other method: each is compiled for hundreds of types of request, in every package that uses them.
+//
+//go:noinline
 func (c *Command[Req]) Parts() CommandParts {
 	return CommandParts{ID: c.ID, Caller: c.Caller, Req: &c.Req, Invalid: c.Invalid, Base: c.Base, Trace: &c.Trace}
 }
@@ -270,6 +273,8 @@ type None struct{}
 var operations []*Operation // in the order in which Define was called
 
 // Define adds an operation to the API. Call it only to initialise package variables.
+//
+//go:noinline
 func Define[Req, Rep any](o Operation) *Op[Req, Rep] {
 	if o.Permission != ActionNone {
 		// cmp.Or returns its first argument that is not zero (ResourceNone).
@@ -288,6 +293,8 @@ func Define[Req, Rep any](o Operation) *Op[Req, Rep] {
 }
 
 // DefineGranted is Define for an operation whose actor replies with a Grant. Clients get a ClientReply from the edge.
+//
+//go:noinline
 func DefineGranted[Req, Grant, ClientReply any](o Operation) *Op[Req, Grant] {
 	o.ClientReply = reflect.TypeFor[ClientReply]()
 	return Define[Req, Grant](o)

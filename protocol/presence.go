@@ -26,11 +26,13 @@ type GetPresence struct {
 type PresenceOf struct {
 	UserID   string `json:"userId"`
 	IsOnline bool   `json:"isOnline"`
+	Status   string `json:"status" enum:"online,idle,offline"` // "dnd" counts as online
 
 	Availability Availability `json:"availability,omitempty" enum:"idle,dnd"` // absent unless the user is online and idle or "dnd"
 }
 
-// ListOnline returns the online users whose presence the caller may see.
+// ListOnline returns the online users whose presence the caller may see. Current clients of Semaphore Chat get their friends and
+// the members of their DMs, and at most MaxOnlineMembers of each community.
 type ListOnline struct{}
 
 // GetPresences returns which of several users are online. UserIDs are joined by commas. The server ignores all after the first
@@ -45,12 +47,14 @@ const MaxPresences = 4000
 // Presences says which users are online, by user ID. For ListOnline it contains only the online users. For GetPresences it contains
 // each requested user, with true or false.
 type Presences struct {
-	Presence map[string]bool `json:"presence"`
+	Presence    map[string]bool `json:"presence"`
+	IdleUserIDs []string        `json:"idleUserIds"` // those who are online and "idle"
 
 	Availability map[string]Availability `json:"availability,omitempty"` // of those who are online and "idle" or "dnd"
 }
 
-// GetCommunityPresence returns which members of a community are online.
+// GetCommunityPresence returns which members of a community are online. Current clients of Semaphore Chat get at most
+// MaxOnlineMembers of them, and the number of all.
 type GetCommunityPresence struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
@@ -58,6 +62,7 @@ type GetCommunityPresence struct {
 // CommunityPresence is the answer to GetCommunityPresence.
 type CommunityPresence struct {
 	OnlineUserIDs []UserID `json:"onlineUserIds"`
+	IdleUserIDs   []UserID `json:"idleUserIds"` // those of OnlineUserIDs who are "idle"
 	OnlineCount   int      `json:"onlineCount"`
 	MemberCount   int      `json:"memberCount"`
 }

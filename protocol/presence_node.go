@@ -1,7 +1,10 @@
 package protocol
 
 // AskOnline asks a user actor whether its user is online. The answer is *IsOnline.
-type AskOnline struct{}
+type AskOnline struct {
+	// Alert is about to be pushed to a phone unless the user is active. The actor then has it cleared when it's read.
+	Alert *PushedAlert `json:"a,omitempty"`
+}
 
 // IsOnline answers AskOnline.
 type IsOnline struct {

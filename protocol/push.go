@@ -1,5 +1,7 @@
 package protocol
 
+import "strings"
+
 // Limits of push subscriptions.
 const (
 	MaxSubscriptions   = 20   // per user; a new one replaces the oldest
@@ -28,6 +30,12 @@ type PushSubscription struct {
 	UserAgent *string          `json:"userAgent"`
 	CreatedAt Instant          `json:"createdAt"`
 	UpdatedAt Instant          `json:"updatedAt"`
+}
+
+// IsAndroidApp reports whether the subscription is that of Semaphore Chat's Android app. Unlike a browser, it may get pushes
+// that show nothing.
+func (s *PushSubscription) IsAndroidApp() bool {
+	return strings.HasPrefix(ValueOr(s.UserAgent, ""), "Semaphore-Android/")
 }
 
 // DebugSubscriptions lists the caller's own subscriptions. Only instance owners can request it.

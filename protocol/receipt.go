@@ -33,6 +33,8 @@ type (
 	MarkCommunityRead struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	}
+	// MarkChannelsRead is MarkCommunityRead that returns the read positions that have moved.
+	MarkChannelsRead MarkCommunityRead
 	// ListUnread returns how many messages the caller has not read, for each conversation.
 	ListUnread struct {
 		// With "any", a channel's unread count is 0 or 1, which is much faster.
@@ -139,6 +141,10 @@ var (
 	ReceiptMarkCommunity = Define[MarkCommunityRead, None](Operation{
 		Name: "receipt.markCommunity", Method: "POST", Path: "/api/read-receipts/community/{communityId}/mark-read", Status: 204,
 		Home: KindUser, Key: KeyCaller,
+	})
+	ReceiptMarkChannels = Define[MarkChannelsRead, []ReadReceiptUpdated](Operation{
+		Name: "receipt.markChannels", Method: "POST", Path: "/api/read-receipts/communities/{communityId}/mark-read", Status: 200,
+		Home: KindUser, Key: KeyCaller, Revision: 10,
 	})
 	ReceiptCounts = Define[ListUnread, []Unread](Operation{
 		Name: "receipt.counts", Method: "GET", Path: "/api/read-receipts/unread-counts", Home: KindUser, Key: KeyCaller,

@@ -14,7 +14,7 @@ type (
 	// to the caller.
 	StartReplay struct {
 		ChannelID   ChannelID `json:"channelId" rule:"uuid"`
-		RoomName    string    `json:"roomName" rule:"string"` // must be equal to ChannelID
+		RoomName    string    `json:"roomName" rule:"optional,string"` // if given, it must be equal to ChannelID
 		Video       string    `json:"videoTrackId" rule:"string"`
 		Audio       *string   `json:"audioTrackId" rule:"optional,string"`
 		Participant *string   `json:"participantIdentity" rule:"optional,string"` // ignored

@@ -1,7 +1,5 @@
 package protocol
 
-import "time"
-
 // ReplayChunk is the largest part of a file that one message between nodes contains, in bytes.
 const ReplayChunk = 256 << 10
 
@@ -9,8 +7,8 @@ const ReplayChunk = 256 << 10
 type ReplayLocation struct {
 	Recording AnyID  `json:"s"`
 	Node      string `json:"n"` // the node whose recorder has the recording
-	// Last is set only for a download. For example, 5 minutes selects the last 5 minutes of the recording.
-	Last time.Duration `json:"l,omitempty"`
+
+	ReplayRange // only for a download or a snapshot
 }
 
 // Messages between actors and the recorders of nodes. Session is the id of a recording.

@@ -46,3 +46,45 @@ var MemberRoster = DefineGranted[GetRoster, RosterGrant, Roster](Operation{
 	Name: "member.roster", Method: "GET", Path: "/api/membership/community/{communityId}/roster",
 	Home: KindCommunity, Key: "communityId", Permission: ActionReadMember,
 })
+
+// MaxOnlineMembers is the largest number of users in an OnlineList.
+const MaxOnlineMembers = 1000
+
+// ListOnlineMembers returns the first MaxOnlineMembers members of a community who are online, in the order of MemberRoster.
+type ListOnlineMembers struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+}
+
+// OnlineList is the reply to ListOnlineMembers.
+type OnlineList struct {
+	Members   []OnlineMember `json:"members"`
+	Total     int            `json:"total"`     // members who are online
+	Truncated bool           `json:"truncated"` // more are online than the list may have
+}
+
+// OnlineMember is a member in an OnlineList.
+type OnlineMember struct {
+	UserID   UserID     `json:"userId"`
+	JoinedAt Instant    `json:"joinedAt"`
+	User     PublicUser `json:"user"`
+	Idle     bool       `json:"idle"`
+}
+
+// ListViewers returns a page of the members who see a channel, with their roles, ordered by their user IDs. The caller must see it too.
+type ListViewers struct {
+	ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
+	Limit             int       `query:"limit" json:"limit" rule:"queryWindow=500"`
+	ContinuationToken *UserID   `query:"continuationToken" json:"continuationToken,omitempty" rule:"optionalBlank,uuid"` // of the last page
+}
+
+// Other parts of the member list.
+var (
+	MemberOnline = DefineGranted[ListOnlineMembers, RosterGrant, OnlineList](Operation{
+		Name: "member.online", Method: "GET", Path: "/api/membership/community/{communityId}/online",
+		Home: KindCommunity, Key: "communityId", Permission: ActionReadMember, Revision: 10,
+	})
+	MemberViewers = DefineGranted[ListViewers, ViewersGrant, MemberPage](Operation{
+		Name: "member.viewers", Method: "GET", Path: "/api/membership/channel/{channelId}/viewers",
+		Home: KindCommunity, Key: "channelId", Locate: LocateChannel, Permission: ActionReadMember, Revision: 10,
+	})
+)

@@ -6,6 +6,12 @@ type RosterGrant struct {
 	Members []RosterMember `json:"m"`
 }
 
+// ViewersGrant is the community's answer to ListViewers. The edge reads the memberships.
+type ViewersGrant struct {
+	Community CommunityID `json:"c"`
+	Users     []UserID    `json:"u"`
+}
+
 // RosterMember is a member in a RosterGrant.
 type RosterMember struct {
 	User   UserID   `json:"u"`

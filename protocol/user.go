@@ -41,6 +41,8 @@ type AdminUser struct {
 	BanReason         *string  `json:"banReason,omitempty"`
 	RestorableUntil   *Instant `json:"restorableUntil,omitempty"` // the end of the trash's period for what the ban has cleaned up
 	FormerUsernames   []string `json:"formerUsernames,omitempty"` // of the last UsernameReservationDays, the newest first
+	HasPassword       bool     `json:"hasPassword"`
+	Linked            bool     `json:"linked"` // to a provider of single sign-on
 }
 
 // RegisterUser creates an account.

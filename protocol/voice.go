@@ -168,6 +168,7 @@ type (
 		GroupID   GroupID `json:"dmGroupId"`
 		StartedBy UserID  `json:"startedBy"`
 		Starter   Starter `json:"starter"`
+		StartedAt int64   `json:"startedAt,omitempty"` // in milliseconds since 1970; it tells the calls of a DM apart
 	}
 	// Starter is the user who has started a call.
 	Starter struct {
@@ -181,7 +182,7 @@ type (
 	CallDeclined struct {
 		GroupID GroupID `json:"dmGroupId"`
 		UserID  UserID  `json:"userId"`
-		IsGroup bool    `json:"isGroup,omitempty"` // the call is in a group DM
+		IsGroup bool    `json:"isGroup"` // the call is in a group DM
 	}
 	// CallJoined reports that a user has joined the call of a DM. The DM's members get it.
 	CallJoined struct {
@@ -274,3 +275,15 @@ var (
 	EventDMVoiceUserJoined       = DefineEvent[CallJoined]("dmVoiceUserJoined")
 	EventDMVoiceUserLeft         = DefineEvent[CallLeft]("dmVoiceUserLeft")
 )
+
+// Events about the call of a DM that only Semaphore Chat's clients need.
+var (
+	// SemaphoreCallEnded stops their ring: everyone has left, or the only callee has declined.
+	SemaphoreCallEnded       = DefineSemaphoreEvent[CallRef]("dmVoiceCallEnded")
+	SemaphoreCallUserUpdated = DefineSemaphoreEvent[CallLeft]("dmVoiceUserUpdated")
+)
+
+// CallRef names the call of a DM.
+type CallRef struct {
+	GroupID GroupID `json:"dmGroupId"`
+}

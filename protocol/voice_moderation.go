@@ -19,6 +19,11 @@ type (
 	}
 	// DisconnectVoice removes a member from their call. They need a new token to join again.
 	DisconnectVoice UnmuteMember
+	// RemoveVoice is DisconnectVoice for the call of one channel.
+	RemoveVoice struct {
+		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
+		UserID    UserID    `json:"participantIdentity" rule:"uuid,nonempty,string"` // the ID of the user
+	}
 	// RaiseHand asks to speak in a call in which the caller lacks SPEAK.
 	RaiseHand struct {
 		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
@@ -49,6 +54,11 @@ var (
 	VoiceDisconnect = Define[DisconnectVoice, None](Operation{
 		Name: "voice.disconnect", Method: "POST", Path: "/api/moderation/disconnect/{communityId}/{userId}", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionMoveParticipant,
+		Audit: Logged(),
+	})
+	VoiceRemove = Define[RemoveVoice, Success](Operation{
+		Name: "voice.remove", Method: "POST", Path: "/api/livekit/channels/{channelId}/remove-participant", Status: 200,
+		Home: KindCommunity, Key: "channelId", Locate: LocateChannel, Permission: ActionMoveParticipant, Revision: 10,
 		Audit: Logged(),
 	})
 	VoiceRaiseHand = Define[RaiseHand, None](Operation{

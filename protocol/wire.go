@@ -134,6 +134,8 @@ var wireTypes = typesOf(map[string]any{
 	"re/session.logout":   Text{},
 	"readRecording":       ReadRecording{},
 	"readReplay":          ReadReplay{},
+	"readSnapshot":        ReadSnapshot{},
+	"takeSnapshot":        TakeSnapshot{},
 	"readsMarked":         ReadsMarked{},
 	"receipt":             Receipt{},
 	"recording":           Recording{},

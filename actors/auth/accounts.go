@@ -11,13 +11,14 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/expiring"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
 	// accountLifetime is how long a loaded account is used before it is loaded again.
 	accountLifetime = 10 * time.Second
-	// maxAccounts limits the cache. An account takes about 300 bytes.
+	// maxAccounts limits the cache. An account takes about 350 bytes.
 	maxAccounts = 1 << 17
 	// revisionCounters is the number of counters in accounts.revisions. Users share counters, so invalidating one user
 	// also invalidates 1/4096 of all other users. That is harmless: their accounts are just loaded again.
@@ -41,7 +42,7 @@ func checkAccount(account *persistence.AccountState, tokenID protocol.AnyID, ses
 type accounts struct {
 	now   func() time.Time
 	load  func(protocol.UserID) (*persistence.AccountState, error) // returns nil if the user does not exist
-	cache *expiringCache[protocol.UserID, cachedAccount]
+	cache expiring.Cache[protocol.UserID, cachedAccount]
 	loads singleflight.Group
 	// revisions count invalidations. A cached account may be used only while the counter of its user has not changed.
 	revisions [revisionCounters]atomic.Uint32
@@ -54,7 +55,7 @@ type cachedAccount struct {
 }
 
 func newAccounts(now func() time.Time, load func(protocol.UserID) (*persistence.AccountState, error)) *accounts {
-	cache := newExpiringCache[protocol.UserID, cachedAccount](maxAccounts, accountLifetime)
+	cache := expiring.New[protocol.UserID, cachedAccount](maxAccounts, accountLifetime)
 	return &accounts{now: now, load: load, cache: cache}
 }
 

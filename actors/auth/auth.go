@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/expiring"
 )
 
 const (
@@ -20,7 +21,7 @@ const (
 	loadTimeout = 5 * time.Second
 	// verifiedLifetime is how long the cache of verified tokens keeps a token.
 	verifiedLifetime = 10 * time.Second
-	// maxVerifiedTokens limits that cache. A token takes about 250 bytes.
+	// maxVerifiedTokens limits that cache. A token takes about 300 bytes.
 	maxVerifiedTokens = 1 << 14
 )
 
@@ -46,7 +47,7 @@ type Authenticator struct {
 
 	cfg      Config
 	accounts *accounts
-	verified *expiringCache[tokenHash, accessToken] // valid access tokens, for verifyAccess
+	verified expiring.Cache[tokenHash, accessToken] // valid access tokens, for verifyAccess
 
 	accessSecret atomic.Pointer[[]byte]
 	importedKeys atomic.Pointer[[]string] // the keys with which other chat servers signed imported refresh tokens
@@ -65,7 +66,7 @@ func New(cfg Config) (*Authenticator, error) {
 	a := &Authenticator{cfg: cfg, Passwords: newPasswords(passwordsAtOnce)}
 	a.ReplaceAccessSecret(cfg.AccessSecret)
 	a.accounts = newAccounts(cfg.Now, a.loadAccount)
-	a.verified = newExpiringCache[tokenHash, accessToken](maxVerifiedTokens, verifiedLifetime)
+	a.verified = expiring.New[tokenHash, accessToken](maxVerifiedTokens, verifiedLifetime)
 	cfg.Node.OnLoss(a.accounts.invalidateAll) // messages to this node were lost, perhaps invalidations
 	cfg.Node.OnDeath(a.handleDeadNode)
 	if _, err := cfg.Node.Spawn(ActorName, a.actorProps()); err != nil {

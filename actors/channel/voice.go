@@ -137,7 +137,7 @@ func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome
 	switch {
 	case !s.ActionsOf(t.Caller).Has(protocol.ActionCaptureReplay): // authorize has checked only ActionJoinChannel
 		return turn.Outcome{}, protocol.ErrForbidden
-	case req.RoomName != s.id.String():
+	case req.RoomName != "" && req.RoomName != s.id.String():
 		return turn.Outcome{}, protocol.BadRequest(protocol.ReasonBadRequest, "roomName must be the id of the channel")
 	}
 	request := &protocol.BeginReplay{Channel: s.id, Community: s.settings.Community, Video: req.Video}

@@ -35,16 +35,22 @@ func (s *State) createAlias(t turn.Turn, req protocol.CreateAlias) (turn.Outcome
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.AliasGroup, error) {
 		return s.db.CreateAlias(ctx, t.Lease, g, members, errMembers)
 	}, func(_ turn.Turn, stored *protocol.AliasGroup) (turn.Outcome, error) {
-		out := s.aliasChangeOutcome(g.ID, persistence.AliasChange{Joined: members})
+		out := s.aliasChangeOutcome(protocol.SemaphoreAliasCreated, g.ID, persistence.AliasChange{Joined: members})
 		out.Reply = stored
 		return out, nil
 	})
 }
 
-// aliasChangeOutcome returns an Outcome that moves the sockets of the users who joined or left an alias group.
-func (s *State) aliasChangeOutcome(group protocol.AliasGroupID, c persistence.AliasChange) turn.Outcome {
+type aliasEvent = protocol.EventType[protocol.AliasRef]
+
+func (s *State) aliasEvents(event aliasEvent, group protocol.AliasGroupID) []protocol.Event {
+	return []protocol.Event{s.toMembers(event.With(protocol.AliasRef{CommunityID: s.id, GroupID: group}))}
+}
+
+// aliasChangeOutcome returns an Outcome that publishes the event, and moves the sockets of the users who joined or left an alias group.
+func (s *State) aliasChangeOutcome(event aliasEvent, group protocol.AliasGroupID, c persistence.AliasChange) turn.Outcome {
 	topics := []protocol.Topic{protocol.AliasTopic(group)}
-	var out turn.Outcome
+	out := turn.Outcome{Events: s.aliasEvents(event, group)}
 	for _, u := range c.Joined {
 		out.MoveSockets = append(out.MoveSockets, protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: topics})
 	}
@@ -67,7 +73,9 @@ func (s *State) renameAlias(t turn.Turn, req protocol.RenameAlias) (turn.Outcome
 			return nil, err
 		}
 		return s.db.RenameAlias(ctx, t.Lease, s.id, req.GroupID, req.Name)
-	}, func(_ turn.Turn, g *protocol.AliasGroup) (turn.Outcome, error) { return turn.Outcome{Reply: g}, nil })
+	}, func(_ turn.Turn, g *protocol.AliasGroup) (turn.Outcome, error) {
+		return turn.Outcome{Reply: g, Events: s.aliasEvents(protocol.SemaphoreAliasUpdated, req.GroupID)}, nil
+	})
 }
 
 // deleteAlias deletes an alias group and empties its topic. It notifies all conversations in memory, because any of them
@@ -78,6 +86,7 @@ func (s *State) deleteAlias(t turn.Turn, req protocol.DeleteAlias) (turn.Outcome
 	}, func(turn.Turn) (turn.Outcome, error) {
 		deleted := &protocol.AliasDeleted{Group: req.GroupID}
 		return turn.Outcome{
+			Events:          s.aliasEvents(protocol.SemaphoreAliasDeleted, req.GroupID),
 			RemoveSockets:   []protocol.RemoveSockets{{Topics: []protocol.Topic{protocol.AliasTopic(req.GroupID)}}},
 			InvalidatePages: true, // all nodes drop their cached pages of messages
 			Messages:        []turn.Message{{Kind: protocol.KindChannel, Msg: deleted}, {Kind: protocol.KindDM, Msg: deleted}},
@@ -93,7 +102,8 @@ func (s *State) addAliasMember(t turn.Turn, req protocol.AddAliasMember) (turn.O
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.AddAliasMember(ctx, t.Lease, s.id, req.GroupID, req.UserID, errMember)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		return s.aliasChangeOutcome(req.GroupID, persistence.AliasChange{Joined: []protocol.UserID{req.UserID}}), nil
+		change := persistence.AliasChange{Joined: []protocol.UserID{req.UserID}}
+		return s.aliasChangeOutcome(protocol.SemaphoreAliasMembersUpdated, req.GroupID, change), nil
 	})
 }
 
@@ -101,7 +111,8 @@ func (s *State) removeAliasMember(t turn.Turn, req protocol.RemoveAliasMember) (
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.RemoveAliasMember(ctx, t.Lease, s.id, req.GroupID, req.UserID)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		return s.aliasChangeOutcome(req.GroupID, persistence.AliasChange{Left: []protocol.UserID{req.UserID}}), nil
+		change := persistence.AliasChange{Left: []protocol.UserID{req.UserID}}
+		return s.aliasChangeOutcome(protocol.SemaphoreAliasMembersUpdated, req.GroupID, change), nil
 	})
 }
 
@@ -111,6 +122,6 @@ func (s *State) setAliasMembers(t turn.Turn, req protocol.SetAliasMembers) (turn
 	return turn.AwaitResult(func(ctx context.Context) (persistence.AliasChange, error) {
 		return s.db.SetAliasMembers(ctx, t.Lease, s.id, req.GroupID, members, errMembers)
 	}, func(_ turn.Turn, c persistence.AliasChange) (turn.Outcome, error) {
-		return s.aliasChangeOutcome(req.GroupID, c), nil
+		return s.aliasChangeOutcome(protocol.SemaphoreAliasMembersUpdated, req.GroupID, c), nil
 	})
 }

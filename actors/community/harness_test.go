@@ -121,13 +121,14 @@ func (w *world) complete(out turn.Outcome, err error) result {
 	}
 }
 
-// publish records the events and changes of topics of an Outcome, and applies them to socketTopics.
+// publish records the events for our own clients and the changes of topics of an Outcome, and applies them to socketTopics.
 func (w *world) publish(r *result, out turn.Outcome) {
 	if r.received == nil {
 		r.received = map[protocol.UserID][]protocol.Event{}
 	}
 	r.moveSockets = append(r.moveSockets, out.MoveSockets...)
 	w.applyTopics(out.MoveSockets...)
+	out.Events = slices.DeleteFunc(slices.Clone(out.Events), func(e protocol.Event) bool { return e.IsOnlyForSemaphore() })
 	for _, e := range out.Events {
 		r.trace = append(r.trace, e.Name)
 		w.applyToClientLists(e)

@@ -312,7 +312,7 @@ func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Out
 		return turn.Outcome{}, errOwnerLeaves
 	}
 	// Only the caller's own devices get this event. It makes them load their list of communities again.
-	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
+	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user, Left: true}
 	e := protocol.EventUserKicked.With(payload).To(protocol.UserTopic(user))
 	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.LeaveCommunity(ctx, t.Lease, s.id, user, errLastAdminLeaves)

@@ -71,14 +71,18 @@ func (s *State) answerOnlineCount(t turn.Turn, m *protocol.AskOnlineCount) (turn
 }
 
 // answerOnlineMembers replies with those of m.Users who are online. If m.Users is nil, it replies with all online members.
-func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (turn.Outcome, error) {
+func (s *State) answerOnlineMembers(t turn.Turn, m *protocol.AskOnlineMembers) (turn.Outcome, error) {
 	reply := &protocol.OnlineMembers{Members: len(s.roster.members)}
 	for _, u := range m.Users {
 		if _, online := s.online[u]; online {
 			reply.Users = append(reply.Users, u)
 		}
 	}
-	if m.Users == nil {
+	if m.Users == nil && m.IsBounded && len(s.online) > protocol.MaxOnlineMembers {
+		l := s.currentList(t.Now) // so that they are the same as in MemberOnline
+		reply.Users = slices.Clone(l.users[:min(l.online, protocol.MaxOnlineMembers)])
+		reply.LeftOut = l.online - len(reply.Users)
+	} else if m.Users == nil {
 		reply.Users = slices.Collect(maps.Keys(s.online))
 	}
 	for _, u := range reply.Users {

@@ -208,13 +208,18 @@ type memberList struct {
 // listMembersByRole replies with a page of the memberList.
 func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Outcome, error) {
 	part := protocol.RosterRange{Offset: req.Offset, Limit: req.Limit, Channel: protocol.ValueOr(req.ChannelID, protocol.ChannelID{})}
-	if req.ChannelID != nil {
-		if _, exists := s.channelByID(part.Channel); !exists || !t.Caller.Owner && !s.mayListReaders(t.Caller.UserID, part.Channel) {
-			return turn.Outcome{}, protocol.ErrForbidden
-		}
+	if req.ChannelID != nil && !s.callerMayListReaders(t.Caller, part.Channel) {
+		return turn.Outcome{}, protocol.ErrForbidden
 	}
 	return s.resortThenReply(t, func(l memberList) any {
 		groups, members := s.partOf(l, part)
+		return &protocol.RosterGrant{Groups: groups, Members: members}
+	})
+}
+
+func (s *State) listOnlineMembers(t turn.Turn, _ protocol.ListOnlineMembers) (turn.Outcome, error) {
+	return s.resortThenReply(t, func(l memberList) any {
+		groups, members := s.partOf(l, protocol.RosterRange{Limit: min(l.online, protocol.MaxOnlineMembers)})
 		return &protocol.RosterGrant{Groups: groups, Members: members}
 	})
 }

@@ -297,8 +297,10 @@ func (s *State) sightEvents(id protocol.ChannelID, to sightAudiences) (events []
 	}
 	c, _ := s.channelByID(id)
 	changed := protocol.ChannelChanged{CommunityID: s.id, Channel: c}
+	ids := protocol.ChannelDeleted{CommunityID: s.id, ChannelID: id}
 	if len(to.deleted) > 0 {
-		events = append(events, protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: s.id, ChannelID: id}).To(to.deleted...))
+		events = append(events, protocol.EventChannelDeleted.With(ids).To(to.deleted...),
+			protocol.SemaphorePrivateChannelRemoved.With(ids).To(to.deleted...))
 	}
 	if len(to.updated) > 0 {
 		events = append(events, protocol.EventChannelUpdated.With(changed).To(to.updated...))
@@ -309,5 +311,6 @@ func (s *State) sightEvents(id protocol.ChannelID, to sightAudiences) (events []
 	if k, exists := s.categoryByID(categoryOf(c)); exists {
 		events = append(events, protocol.EventCategoryUpdated.With(protocol.CategoryChanged{CommunityID: s.id, Category: k}).To(to.created...))
 	}
-	return append(events, protocol.EventChannelCreated.With(changed).To(to.created...))
+	return append(events, protocol.EventChannelCreated.With(changed).To(to.created...),
+		protocol.SemaphorePrivateChannelAdded.With(ids).To(to.created...))
 }

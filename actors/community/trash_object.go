@@ -74,7 +74,7 @@ func (s *State) restoreAlias(t turn.Turn, item persistence.TrashItemRow) (turn.O
 		for _, member := range r.Alias.Members {
 			change.Joined = append(change.Joined, member.ID)
 		}
-		return s.aliasChangeOutcome(r.Alias.ID, change)
+		return s.aliasChangeOutcome(protocol.SemaphoreAliasCreated, r.Alias.ID, change)
 	})
 }
 

@@ -39,7 +39,7 @@ func (s *State) moveParticipant(t turn.Turn, req protocol.MoveVoice) (turn.Outco
 				if err := answers[0].Err; err != nil {
 					return turn.Outcome{}, err
 				}
-				return s.removeFromCall(req.UserID, from, &to.ID)
+				return s.removeFromCall(req.UserID, from, &to.ID, nil /* no reply */)
 			},
 		}, nil
 	})
@@ -48,7 +48,16 @@ func (s *State) moveParticipant(t turn.Turn, req protocol.MoveVoice) (turn.Outco
 func (s *State) disconnectParticipant(t turn.Turn, req protocol.DisconnectVoice) (turn.Outcome, error) {
 	return s.withCallOf(t.Caller, req.UserID, func(from protocol.ChannelID) (turn.Outcome, error) {
 		t.Audit.Channel = from
-		return s.removeFromCall(req.UserID, from, nil)
+		return s.removeFromCall(req.UserID, from, nil, nil /* no reply */)
+	})
+}
+
+func (s *State) removeParticipant(t turn.Turn, req protocol.RemoveVoice) (turn.Outcome, error) {
+	return s.withCallOf(t.Caller, req.UserID, func(from protocol.ChannelID) (turn.Outcome, error) {
+		if from != req.ChannelID {
+			return turn.Outcome{}, protocol.ErrNoParticipant
+		}
+		return s.removeFromCall(req.UserID, from, nil, &protocol.Success{Success: true})
 	})
 }
 
@@ -81,12 +90,12 @@ func (s *State) withCallOf(
 
 // removeFromCall replies when the voice room has disconnected a user. If that fails, its next reconciliation finds
 // that the user has no ticket.
-func (s *State) removeFromCall(user protocol.UserID, from protocol.ChannelID, to *protocol.ChannelID) (turn.Outcome, error) {
+func (s *State) removeFromCall(user protocol.UserID, from protocol.ChannelID, to *protocol.ChannelID, reply any) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.RevokeVoiceTickets(ctx, from, user)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		hint := &protocol.VoiceHint{User: user, HasLeft: true, Await: true}
-		out := turn.ConfirmThen([]turn.Ask{{Kind: protocol.KindVoiceRoom, ID: from.String(), Msg: hint}}, turn.Outcome{})
+		out := turn.ConfirmThen([]turn.Ask{{Kind: protocol.KindVoiceRoom, ID: from.String(), Msg: hint}}, turn.Outcome{Reply: reply})
 		moved := protocol.VoiceMoved{CommunityID: s.id, ChannelID: from, ToChannelID: to}
 		out.Events = []protocol.Event{protocol.EventVoiceMoved.With(moved).To(protocol.UserTopic(user))}
 		return out, nil

@@ -210,7 +210,7 @@ func (c *conn) startSession(l *loginAttempt) {
 		c.server.sessions.add(c.session)
 	}
 	if c.caller.UsesFlags {
-		c.socket.UseSpanFlags()
+		c.socket.UseSemaphoreForms()
 	}
 	if c.handshake.focus != nil {
 		c.server.cfg.Relay.SetFocus(c.socket, c.caller, *c.handshake.focus, nil)

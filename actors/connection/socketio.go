@@ -120,9 +120,11 @@ func (socketIO) loginTimedOut(c *conn) { c.abort() }
 func (c *conn) onEvent(packet *socketio.Packet) *request {
 	switch packet.Name {
 	case "subscribeAll":
-		if c.allowEvent(protocol.TopicEvents, packet) {
+		isAllowed := c.allowEvent(protocol.TopicEvents, packet)
+		if isAllowed {
 			c.refresh() // joins new topics
 		}
+		c.acknowledgeSubscription(packet, isAllowed)
 	case "presenceOnline":
 		if !c.allowEvent(protocol.PresenceEvents, packet) {
 			return nil

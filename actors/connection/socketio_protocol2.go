@@ -37,6 +37,14 @@ func (c *conn) acknowledge(id int64, value any) {
 	c.socket.Send(socketio.AppendAck(nil, id, encoded))
 }
 
+// acknowledgeSubscription answers subscribeAll, after which the client reads what it has missed. It needn't wait for the
+// refresh: the socket has joined its topics during the login, and the relay has moved it with each change since.
+func (c *conn) acknowledgeSubscription(packet *socketio.Packet, ok bool) {
+	if packet.HasAck && c.caller.UsesFlags {
+		c.acknowledge(packet.AckID, map[string]bool{"ok": ok})
+	}
+}
+
 const maxTokenBytes = 8192
 
 // reauthenticate tells a client whether its new access token is valid for the user of the socket. It changes nothing,

@@ -121,6 +121,7 @@ const recoveryParam = "recovery"
 // Clients without support usually do not say so, and are recognized by their request:
 //   - python-socketio and the Swift client put "transport" before "EIO" in the query, unlike the JavaScript client.
 //   - The Dart client has a User-Agent that begins with "Dart/", except in a browser.
+//   - The apps of Semaphore Chat have one that begins with "Semaphore-".
 func supportsRecovery(r *http.Request) bool {
 	switch r.URL.Query().Get(recoveryParam) {
 	case "0", "false":
@@ -128,7 +129,7 @@ func supportsRecovery(r *http.Request) bool {
 	case "1", "true":
 		return true
 	}
-	if strings.HasPrefix(r.UserAgent(), "Dart/") {
+	if strings.HasPrefix(r.UserAgent(), "Dart/") || strings.HasPrefix(r.UserAgent(), "Semaphore-") {
 		return false
 	}
 	for pair := range strings.SplitSeq(r.URL.RawQuery, "&") { // url.Values has no order

@@ -149,6 +149,8 @@ func RegisterGroup[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 }
 
 // onOperation registers a handler for an API operation. The handler is not called if the conversation does not exist.
+//
+//go:noinline
 func onOperation[S, Req, Rep any](
 	k *turn.Kind[S], op *protocol.Op[Req, Rep], stateOf func(*S) *State,
 	handle func(*State, turn.Turn, Req) (turn.Outcome, error), opts ...turn.Option,
@@ -158,11 +160,15 @@ func onOperation[S, Req, Rep any](
 }
 
 // onMessage registers a handler for a message between actors. The handler is called even if the conversation does not exist.
+//
+//go:noinline
 func onMessage[S, M any](k *turn.Kind[S], stateOf func(*S) *State, handle func(*State, turn.Turn, *M) (turn.Outcome, error), opts ...turn.Option) {
 	turn.OnMessage(k, func(s *S, t turn.Turn, m *M) (turn.Outcome, error) { return handle(stateOf(s), t, m) }, opts...)
 }
 
 // ifExists wraps a handler so that it fails if the conversation does not exist.
+//
+//go:noinline
 func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)) func(*State, turn.Turn, Req) (turn.Outcome, error) {
 	return func(s *State, t turn.Turn, req Req) (turn.Outcome, error) {
 		if err := s.rules.CheckExists(); err != nil {

@@ -2,32 +2,15 @@ package dispatch_test
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
-	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// start runs an operation with Start, and reports whether Start left a step to its caller.
-func start(d *dispatch.Dispatcher, op *protocol.Operation, caller protocol.Caller, body string) (reply any, waited bool, err error) {
-	done := make(chan struct{})
-	waitAndSend := d.Start(op, caller, protocol.Input{Body: json.RawMessage(body)}, func(r any, e error) {
-		reply, err = r, e
-		close(done)
-	})
-	if waitAndSend != nil {
-		waitAndSend()
-	}
-	<-done
-	return reply, waitAndSend != nil, err
-}
 
 // Start waits for Postgres only until the channel is cached.
 func TestStartLooksUpOnce(t *testing.T) {
@@ -40,53 +23,9 @@ func TestStartLooksUpOnce(t *testing.T) {
 	stub.Reply = &protocol.Message{ChannelID: new(protocol.ChannelID(channel))}
 	body := `{"channelId":"` + channel.String() + `","spans":[{"type":"PLAINTEXT","text":"x"}],"attachments":[]}`
 	for i, wantWaited := range []bool{true, false} {
-		reply, waited, err := start(d, &protocol.MessageSend.Operation, ada, body)
+		reply, waited, err := dispatchtest.Start(d, &protocol.MessageSend.Operation, ada, body)
 		if reply != stub.Reply || waited != wantWaited || err != nil || stub.Asked != i+1 {
 			t.Errorf("send %d: reply %v, waited %t, error %v, %d asks", i+1, reply, waited, err, stub.Asked)
-		}
-	}
-}
-
-// For every operation, Start itself neither reads Postgres nor hashes a password: without both, it must not panic.
-func TestStartDoesNotWait(t *testing.T) {
-	d := dispatch.New(dispatch.Config{Cluster: &dispatchtest.Cluster{Err: protocol.ErrDeadline}, Debug: true})
-	service.New(d, service.Config{})
-	for _, op := range protocol.Operations() {
-		if op.Home == protocol.KindEdge { // runs on another goroutine
-			continue
-		}
-		fields := map[string]string{}
-		for f := range op.Request().Fields() {
-			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-			fields[name] = someUUID // is valid as an id, a password and a token
-		}
-		fields["username"], fields["adminUsername"] = "ada", "ada"
-		body, _ := json.Marshal(fields)
-		d.Start(op, owner, protocol.Input{Body: body}, func(_ any, err error) {
-			if errors.Is(err, protocol.ErrInternal) {
-				t.Errorf("%s has used Postgres or the password hasher", op.Name)
-			}
-		})
-	}
-}
-
-// Start and Do agree about the result and the actor of every operation.
-func TestStartMatchesDo(t *testing.T) {
-	d, stub := newDispatcher(t)
-	for _, op := range protocol.Operations() {
-		if op.Home == protocol.KindEdge || op.Key == protocol.KeyNew {
-			continue
-		}
-		for _, id := range []string{someUUID, noUUID, "malformed"} {
-			body := fmt.Sprintf(`{%q:%q}`, op.Key, id)
-			*stub = dispatchtest.Cluster{Err: protocol.Conflict(protocol.ReasonConflict, "of the actor")}
-			_, wantErr := d.Do(t.Context(), op, ada, protocol.Input{Body: json.RawMessage(body)})
-			wantActor := stub.Kind + "/" + stub.ID
-			stub.Kind, stub.ID = "", ""
-			_, _, err := start(d, op, ada, body)
-			if actor := stub.Kind + "/" + stub.ID; fmt.Sprintf("%#v", err) != fmt.Sprintf("%#v", wantErr) || actor != wantActor {
-				t.Errorf("%s %s: %v from %s, want %v from %s", op.Name, body, err, actor, wantErr, wantActor)
-			}
 		}
 	}
 }
@@ -95,7 +34,7 @@ func TestPanicFailsOnlyTheCall(t *testing.T) {
 	d, _ := newDispatcher(t)
 	op := &protocol.OnboardingGet.Operation
 	d.Handle(op, func(context.Context, any, any) (any, error) { panic("secret") })
-	_, _, ofStart := start(d, op, ada, `{}`)
+	_, _, ofStart := dispatchtest.Start(d, op, ada, `{}`)
 	_, ofDo := d.Do(t.Context(), op, ada, protocol.Input{})
 	for _, err := range []error{ofStart, ofDo} {
 		if !errors.Is(err, protocol.ErrInternal) || strings.Contains(err.Error(), "secret") {

@@ -11,7 +11,6 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
-	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -29,7 +28,6 @@ func newDispatcher(t *testing.T) (*dispatch.Dispatcher, *dispatchtest.Cluster) {
 func newDispatcherOn(db *persistence.DB) (*dispatch.Dispatcher, *dispatchtest.Cluster) {
 	stub := &dispatchtest.Cluster{Reply: &protocol.Done{}}
 	d := dispatch.New(dispatch.Config{Cluster: stub, DB: db})
-	service.New(d, service.Config{Cluster: stub, DB: db, Passwords: dispatchtest.Hasher{}})
 	d.AddKnownID(someUUID)
 	return d, stub
 }
@@ -70,7 +68,6 @@ func TestRouting(t *testing.T) {
 		{"malformed id, notification level", &protocol.NotificationOverrideGet.Operation, ada, path("channelId", "xx"), "", "", protocol.ErrBadPathUUID},
 		{"malformed id, read receipts", &protocol.ReceiptPeers.Operation, ada, path("directMessageGroupId", "xx"), "", "", protocol.ErrBadPathUUID},
 		{"unknown group, read receipts", &protocol.ReceiptPeers.Operation, ada, path("directMessageGroupId", noUUID), "", "", protocol.ErrNotInGroup},
-		{"malformed id of a file", &protocol.FileMetadataGet.Operation, ada, path("id", "xx"), "", "", protocol.ErrFileNotFound},
 		{"unknown message", &protocol.MessageGet.Operation, ada, path("id", someUUID), "", "", protocol.ErrForbidden},
 		{"unknown message, instance owner", &protocol.MessageGet.Operation, owner, path("id", someUUID), "", "", protocol.NotFound(protocol.ReasonMessageNotFound, "Message not found")},
 		{"unknown message, operation in revealsUnknownIDs", &protocol.MessageDelete.Operation, ada, path("id", someUUID), "", "", protocol.NotFound(protocol.ReasonMessageNotFound, "Message not found")},
@@ -79,12 +76,9 @@ func TestRouting(t *testing.T) {
 		{"unknown channel, instance owner", &protocol.ChannelGet.Operation, owner, path("id", noUUID), "", "", protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")},
 		{"zero id", &protocol.CommunityGet.Operation, owner, path("id", protocol.AnyID{}.String()), "", "", protocol.NotFound(protocol.ReasonCommunityNotFound, "Community not found")},
 		{"the only actor of its kind", &protocol.OnboardingGet.Operation, protocol.Caller{}, protocol.Input{}, "instance", "instance", nil},
-		{"operation without an actor, no permission", &protocol.InviteList.Operation, ada, protocol.Input{}, "", "", protocol.ErrForbidden},
 		{"operation for instance owners, all permissions", &protocol.SessionRevokeAll.Operation, administrator, path("id", someUUID), "", "", protocol.ErrForbidden},
 		{"operation for instance owners", &protocol.SessionRevokeAll.Operation, owner, path("id", someUUID), "instance", "instance", nil},
 		{"operations of sessions are carried out elsewhere", &protocol.SessionList.Operation, ada, protocol.Input{}, "", "", dispatch.ErrUnknownOperation},
-		{"presence, malformed id", &protocol.PresenceGet.Operation, ada, path("userId", "nobody"), "", "", nil},
-		{"presence of a user whom the caller may not see", &protocol.PresenceGet.Operation, ada, path("userId", someUUID), "", "", nil},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

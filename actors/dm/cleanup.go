@@ -20,11 +20,16 @@ func (s *State) cleanUp(t turn.Turn, m *protocol.CleanUp) (turn.Outcome, error) 
 		if s.group == nil || slices.Equal(members, s.group.Members) {
 			return turn.Outcome{}, nil
 		}
-		out := s.joinTopic(s.nonMembers(members))
+		added := s.nonMembers(members)
+		out := s.joinTopic(added)
+		if len(added) > 0 {
+			out.Events = append(out.Events, s.membersAdded(added))
+		}
 		var removed []protocol.Topic
 		for _, user := range s.group.Members {
 			if !slices.Contains(members, user) {
 				removed = append(removed, protocol.UserTopic(user))
+				out.Events = append(out.Events, s.memberLeft(user))
 				out.MoveSockets = append(out.MoveSockets, protocol.MoveSockets{SocketsOf: protocol.UserTopic(user), Leave: s.topics()})
 			}
 		}

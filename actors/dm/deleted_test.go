@@ -29,7 +29,7 @@ func TestDeletedMemberLeavesMentions(t *testing.T) {
 	for _, e := range out.Events {
 		names = append(names, e.Name)
 	}
-	if err != nil || !slices.Equal(names, []string{"updateMessage", "dmGroupUpdated"}) {
+	if err != nil || !slices.Equal(names, []string{"updateMessage", "dmGroupMemberLeft", "dmGroupUpdated"}) {
 		t.Errorf("events %q, error %v", names, err)
 	}
 }

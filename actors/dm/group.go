@@ -218,6 +218,7 @@ func (s *State) joinOpenedGroup(t turn.Turn, m *protocol.GroupOpened) (turn.Outc
 // applyAddedMembers adds stored new members to the state, and adds an event with all members to out.
 func (s *State) applyAddedMembers(added []protocol.UserID, out turn.Outcome) turn.Outcome {
 	s.group.Members, s.refusalsReadAt = slices.Concat(s.group.Members, added), 0
+	out.Events = append(out.Events, s.membersAdded(added))
 	return s.publishMembers(out)
 }
 
@@ -325,6 +326,7 @@ func (s *State) removeMember(user protocol.UserID) turn.Outcome {
 			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // the empty message only triggers updateBlock
 		}
 	}
+	out.Events = append(out.Events, s.memberLeft(user))
 	return s.call.WithPermissionCheck(s.publishMembers(out, protocol.UserTopic(user)))
 }
 
@@ -337,6 +339,15 @@ func (s *State) publishMembers(out turn.Outcome, alsoTo ...protocol.Topic) turn.
 	}
 	out.Events = append(out.Events, protocol.EventDMGroupUpdated.With(event).To(append(s.topics(), alsoTo...)...))
 	return out
+}
+
+func (s *State) membersAdded(users []protocol.UserID) protocol.Event {
+	return protocol.SemaphoreGroupMemberAdded.With(protocol.NewGroupMembers{GroupID: s.id, UserIDs: users}).To(s.topics()...)
+}
+
+func (s *State) memberLeft(user protocol.UserID) protocol.Event {
+	event := protocol.SemaphoreGroupMemberLeft.With(protocol.FormerGroupMember{GroupID: s.id, UserID: user})
+	return event.To(protocol.GroupTopic(s.id), protocol.UserTopic(user))
 }
 
 // redeliver makes all nodes move the sockets of the members into the topic, and all others out of it. Package turn

@@ -46,6 +46,10 @@ func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outc
 	if s.call.MayBeRunning { // a call may be running
 		e := protocol.CallDeclined{GroupID: s.id, UserID: t.Caller.UserID, IsGroup: s.group.IsGroup}
 		out.Events = []protocol.Event{protocol.EventDMVoiceCallDeclined.With(e).To(protocol.GroupTopic(s.id))}
+		if !s.group.IsGroup {
+			ended := protocol.SemaphoreCallEnded.With(protocol.CallRef{GroupID: s.id})
+			out.Events = append(out.Events, ended.To(protocol.GroupTopic(s.id)))
+		}
 		hint := &protocol.VoiceHint{User: t.Caller.UserID, HasDeclined: true}
 		out.Messages = []turn.Message{{Kind: protocol.KindVoiceRoom, ID: s.id.String(), Msg: hint}}
 	}

@@ -25,12 +25,15 @@ func TestDeclineCall(t *testing.T) {
 	}
 	s.call.MayBeRunning = true
 	events := decline()
-	if len(events) != 1 || events[0].Name != "dmVoiceCallDeclined" || events[0].Topics[0] != protocol.GroupTopic(s.id) {
+	if len(events) != 2 || events[0].Name != "dmVoiceCallDeclined" || events[0].Topics[0] != protocol.GroupTopic(s.id) {
 		t.Fatalf("events = %+v", events)
 	}
 	var got protocol.CallDeclined
 	if err := json.Unmarshal(events[0].Payload, &got); err != nil || got != (protocol.CallDeclined{GroupID: s.id, UserID: bob}) {
 		t.Errorf("payload = %+v, %v", got, err)
+	}
+	if s.group.IsGroup = true; events[1].Name != "dmVoiceCallEnded" || len(decline()) != 1 {
+		t.Errorf("declining must end a call of two, and no other: %+v", events)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/panics"
+	"github.com/rookery-chat/rookery/protocol/retry"
 )
 
 // session turns the tasks of its inbox into numbered dispatches, and writes them to the socket of one connection.
@@ -177,38 +178,32 @@ func (s *session) flush(ctx context.Context) error {
 	return ctx.Err()
 }
 
-const (
-	firstRetryDelay = 100 * time.Millisecond
-	maxRetryDelay   = 2 * time.Second
-	maxAttempts     = 5 // after errors that may or may not be temporary
-)
+var retrySchedule = retry.Schedule{First: 100 * time.Millisecond, Longest: 2 * time.Second}
+
+const maxAttempts = 5 // after errors that may or may not be temporary
 
 // retry calls attempt until it succeeds, fails permanently, or ctx ends. It outlasts an outage of any length, because the
 // inbox is bounded.
-func (s *session) retry(ctx context.Context, attempt func() error) error {
-	for failures, delay := 0, firstRetryDelay; ; delay = min(2*delay, maxRetryDelay) {
-		var err error
+func (s *session) retry(ctx context.Context, attempt func() error) (err error) {
+	failures := 0
+	isDone := retrySchedule.Run(ctx, func() bool {
 		if panicked := panics.Catch(func() { err = attempt() }); panicked != nil {
-			return panicked
+			err = panicked
+			return true
 		}
-		e, isOurs := errors.AsType[*protocol.Error](err)
-		switch {
+		switch e, isOurs := errors.AsType[*protocol.Error](err); {
 		case err == nil:
-			return nil
-		case ctx.Err() != nil:
-			return ctx.Err()
-		case isOurs && e.Retryable(), !isOurs && s.server.cfg.IsOutage(err):
+			return true
+		case ctx.Err() != nil, isOurs && e.Retryable(), !isOurs && s.server.cfg.IsOutage(err):
+			return false
 		case isOurs && e.Code != protocol.CodeInternal:
-			return err
-		default:
-			if failures++; failures == maxAttempts {
-				return err
-			}
+			return true
 		}
-		select {
-		case <-time.After(delay):
-		case <-ctx.Done():
-			return ctx.Err()
-		}
+		failures++
+		return failures == maxAttempts
+	})
+	if !isDone {
+		return ctx.Err()
 	}
+	return err
 }

@@ -41,7 +41,7 @@ func runDry(ctx context.Context, target Target, job Job, options Options) (s *St
 		return nil, err
 	}
 	if target.DB != nil {
-		if s.Import, err = importdb.Inspect(ctx, target.DB); err != nil {
+		if s.Import, err = importdb.Inspect(ctx, target.DB, job.Origin); err != nil {
 			return nil, err
 		}
 		defer s.Import.Close()

@@ -98,6 +98,8 @@ type Channel struct {
 	ArchivedAt time.Time       // zero: unknown
 	CreatedAt  time.Time       // zero: unknown
 	Details    *ChannelDetails // nil: unknown
+
+	MayBePublic bool // Private is only a precaution, because the export doesn't say who can read it
 }
 
 // Member is a member of a community. Unlike other records, a later copy adds the nickname and the roles that earlier ones lack.

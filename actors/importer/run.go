@@ -35,6 +35,8 @@ type Job struct {
 	Found  []Found  // what the source has
 	Notes  []string // what people should know before the import
 	Steps  []Step
+	// Warning is optional, and comes before everything else.
+	Warning string
 	// Communities has the names of the communities that must exist afterwards.
 	Communities map[protocol.CommunityID]string
 	// Damage is optional. It does what Damageable.Damage does.

@@ -82,7 +82,8 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		lists := Step{Name: "private channels", Repeats: true, Run: func(ctx context.Context, s *Store) error {
 			return s.SettleLists(ctx, importdb.Lists{})
 		}}
-		job.Steps = append(job.Steps, lists, store, forums, index)
+		hide := Step{Name: "hidden channels", Run: hideChannels(source, tally.privateChannels), Repeats: true}
+		job.Steps = append(job.Steps, hide, lists, store, forums, index)
 	}
 	return job, nil
 }
@@ -121,6 +122,7 @@ type survey struct {
 	problems report         // what is left out
 
 	publicChannels, forums, otherChannels []Key // the last are all channels that are no forums
+	privateChannels                       []Key // without those that may be public
 	communities                           []Community
 
 	records  int64           // calls of Add and LeaveOut, including duplicates; it measures the work of reading
@@ -165,6 +167,8 @@ func (s *survey) Add(location string, r Record) error {
 func (s *survey) addChannel(c Channel) {
 	if !c.Private {
 		s.publicChannels = append(s.publicChannels, c.Key)
+	} else if !c.MayBePublic {
+		s.privateChannels = append(s.privateChannels, c.Key)
 	}
 	if c.Forum {
 		s.forums = append(s.forums, c.Key)

@@ -65,9 +65,9 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 		return holders, err
 	}, func(_ turn.Turn, holders []protocol.UserID) (turn.Outcome, error) {
 		if len(holders) > maxInvalidatedAccounts {
-			holders = []protocol.UserID{protocol.Everybody}
+			return turn.Outcome{Reply: &updated, InvalidateAccounts: []protocol.UserID{protocol.Everybody}}, nil
 		}
-		return turn.Outcome{Reply: &updated, InvalidateAccounts: holders}, nil
+		return turn.Outcome{Reply: &updated, InvalidateAccounts: holders, Events: roleEvents(req.RoleID, holders...)}, nil
 	})
 }
 
@@ -133,7 +133,7 @@ func (s *State) checkMayChangeAccount(
 func (s *State) assignRole(t turn.Turn, req protocol.AssignInstanceRole) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.AssignInstanceRole(ctx, t.Lease, t.Caller, req.RoleID, req.UserID, checkRoleAssignment)
-	}, invalidateAccount(req.UserID))
+	}, assignmentChanged(req.RoleID, req.UserID))
 }
 
 func (s *State) unassignRole(t turn.Turn, req protocol.UnassignInstanceRole) (turn.Outcome, error) {
@@ -150,7 +150,22 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignInstanceRole) (tu
 			return checkRightsOverAccount(callerRights, accountRights, errChangeOwner) // protects accounts with more rights
 		}
 		return s.db.UnassignInstanceRole(ctx, t.Lease, t.Caller, req.RoleID, req.UserID, check)
-	}, invalidateAccount(req.UserID))
+	}, assignmentChanged(req.RoleID, req.UserID))
+}
+
+// assignmentChanged is like invalidateAccount, and also informs the clients of the user who has gained or lost the role.
+func assignmentChanged(role protocol.RoleID, user protocol.UserID) turn.Continuation {
+	return func(turn.Turn) (turn.Outcome, error) {
+		return turn.Outcome{InvalidateAccounts: []protocol.UserID{user}, Events: roleEvents(role, user)}, nil
+	}
+}
+
+func roleEvents(role protocol.RoleID, users ...protocol.UserID) (events []protocol.Event) {
+	for _, user := range users {
+		event := protocol.SemaphoreInstanceRolesUpdated.With(protocol.InstanceRoleOfUser{UserID: user, RoleID: role})
+		events = append(events, event.To(protocol.UserTopic(user)))
+	}
+	return events
 }
 
 // invalidateAccount returns a function that drops an account from the auth caches of all nodes, and replies.

@@ -48,5 +48,5 @@ func (s *State) registerBySSO(t turn.Turn, m *protocol.RegisterBySSO) (turn.Outc
 func (s *State) setMappedRole(t turn.Turn, m *protocol.SetMappedRole) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.SetMappedInstanceRole(ctx, t.Lease, *m)
-	}, invalidateAccount(m.User))
+	}, assignmentChanged(m.Role, m.User))
 }

@@ -68,7 +68,7 @@ func (s *Servers) nodesByName() []cluster.Member {
 	if s.isExternal() {
 		return []cluster.Member{{ID: s.node.ID()}}
 	}
-	nodes := slices.DeleteFunc(slices.Clone(s.node.View().Members), func(m cluster.Member) bool { return m.Draining })
+	nodes := slices.DeleteFunc(slices.Clone(s.node.View().Members), func(m cluster.Member) bool { return !canHostCalls(m) })
 	slices.SortFunc(nodes, func(a, b cluster.Member) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID)) })
 	return nodes
 }

@@ -10,6 +10,8 @@
 //   - the HTTP server forwards the signalling (the messages with which browsers and LiveKit set up a call), and accepts
 //     LiveKit's reports (webhook requests) about participants who join or leave
 //
+// A node without a media server gives its calls to nodes that have one (placement.go).
+//
 // The packages below record screen shares: recorder manages the recordings of a node, and replay writes them.
 //
 // # Concurrency

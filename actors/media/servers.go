@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -91,22 +90,9 @@ func (s *Servers) Stop() {
 // OwnServer returns this node's media server; nil before Start.
 func (s *Servers) OwnServer() *sfu.Server { return s.own.Load() }
 
-// Configured reports whether calls are possible: operators may have switched voice off.
-func (s *Servers) Configured() bool {
-	own := s.OwnServer()
-	return own == nil || own.Configured() // a call can move here before Start, and must not go unchecked
-}
-
 func (s *Servers) isExternal() bool {
 	own := s.OwnServer()
 	return own != nil && own.ExternalURL() != ""
-}
-
-// IsUsable reports whether the media server of a node can be used. A draining node is about to stop, so clients must not be
-// sent to its server. An external server does not depend on any node, so it is always usable.
-func (s *Servers) IsUsable(node string) bool {
-	return s.isExternal() ||
-		slices.ContainsFunc(s.node.View().Members, func(m cluster.Member) bool { return m.ID == node && !m.Draining })
 }
 
 // ownURL returns the API URL of this node's media server. Normally it starts an idle server and waits until it is ready.
@@ -127,6 +113,10 @@ func (s *Servers) ownURL(ctx context.Context, stayIdle bool) (string, error) {
 // apiURL returns the API URL of a node's media server. It starts an idle server, or returns errIdle if stayIdle is set.
 func (s *Servers) apiURL(ctx context.Context, node string, stayIdle bool) (url string, err error) {
 	switch {
+	case node == s.node.ID() && stayIdle && !s.Configured(): // no other node can take the room, so its call is over
+		return "", errIdle
+	case node == s.node.ID() && s.OwnServer() != nil && !s.OwnServer().Configured():
+		return "", voiceroom.ErrNodeLost
 	case s.isExternal() || node == s.node.ID():
 		url, err = s.ownURL(ctx, stayIdle)
 	case !s.IsUsable(node):
@@ -163,8 +153,8 @@ func (s *Servers) unlessIdle(ctx context.Context, node string, request func(api 
 	return request(api)
 }
 
-// Participants lists the people in a room. Like Remove and SetBlocked, it must be called only if Configured returns true.
-// All three use OwnServer as the API client for any node's server, because all servers share their credentials.
+// Participants lists the people in a room. Like Remove and SetBlocked, it uses OwnServer as the API client for any
+// node's server, because all servers share their credentials.
 func (s *Servers) Participants(ctx context.Context, node, room string) (people []protocol.VoiceParticipant, err error) {
 	err = s.unlessIdle(ctx, node, func(api string) (err error) {
 		people, err = s.OwnServer().Participants(ctx, api, room)
@@ -218,7 +208,7 @@ func (s *Servers) Token(room, identity, name string, grant *protocol.VoiceGrant,
 // Signalling returns the handler that forwards the signalling of browsers to the media server of
 // their room. It is nil if there is no media server, or an external one to which browsers connect directly.
 func (s *Servers) Signalling() http.HandlerFunc {
-	if s.isExternal() || !s.Configured() {
+	if s.isExternal() || !s.Configured() && !s.node.IsClustered() { // a node with a media server may join later
 		return nil
 	}
 	return s.OwnServer().Forwarder(s.locateRoom)

@@ -18,7 +18,8 @@ type Dispatcher struct {
 func priorityOf(op *protocol.Operation) Priority {
 	switch op {
 	case &protocol.TypingShow.Operation, &protocol.ReceiptMark.Operation, &protocol.ReceiptMarkCommunity.Operation,
-		&protocol.MemberRoster.Operation, &protocol.MemberList.Operation:
+		&protocol.ReceiptMarkChannels.Operation, &protocol.MemberRoster.Operation, &protocol.MemberList.Operation,
+		&protocol.MemberOnline.Operation, &protocol.MemberViewers.Operation:
 		return Low
 	case &protocol.MessageSend.Operation, &protocol.DirectSend.Operation, &protocol.ThreadReply.Operation, &protocol.PostCreate.Operation:
 		return High

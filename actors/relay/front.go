@@ -236,7 +236,7 @@ func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 		name: m.Name, topics: m.Topics, stream: m.Stream, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptAudience: m.Without,
 		serial: m.Serial, position: f.relay.lastPosition.Add(1), at: socket.Now(), trace: m.Trace,
 		isTyping: m.Name == protocol.EventUserTyping.Name, changesList: m.ChangesChannelList(), botsOnly: m.BotsOnly, isImplied: m.Implied,
-		mayFollowPause: f.relay.pauses[m.Stream].hasBegun(),
+		mayFollowPause: f.relay.pauses[m.Stream].hasBegun(), onlySemaphore: m.IsOnlyForSemaphore(), skipsSemaphore: !m.IsReadBySemaphore(),
 	}
 	ev := socket.Event{Name: m.Name, Payload: m.Payload}
 	if hasStream := m.Stream.Kind != 0; hasStream && (m.Seq != 0 || m.Rev != 0) {

@@ -23,7 +23,7 @@ func (s *shard) checkLag(d *delivery) bool {
 		return lag < dropTypingAfter
 	}
 	if lag >= abortAfter && !s.relay.node.Recovering() { // see checkSequence
-		s.abortSubscribers(d.topics, func(sub *subscriber) bool { return !d.botsOnly || sub.caller.Bot })
+		s.abortSubscribers(d.topics, func(sub *subscriber) bool { return !d.isUnusedBy(sub) })
 	}
 	return lag < abortAfter
 }

@@ -37,6 +37,8 @@ type delivery struct {
 	isImplied      bool          // see protocol.Event
 	changesList    bool          // the event changes the list of channels, so it does not depend on the focus
 	botsOnly       bool          // people do not receive the event
+	onlySemaphore  bool          // only current clients of Semaphore Chat receive the event
+	skipsSemaphore bool          // those clients would ignore it
 	mayFollowPause bool          // see pause.go
 	isKept         bool          // in the history, for sessions that resume
 	keptInTopics   int32         // topics of the history that still have it; only the front uses this field
@@ -51,6 +53,14 @@ type delivery struct {
 	repairEpoch    int64           // the new activation's epoch if a failover resends or withdraws a message; otherwise 0
 	at             int64           // socket.Now() when the front created the delivery
 	trace          string          // trace context of the publisher, for the span of deliver
+}
+
+// isUnusedBy reports whether the event is for other kinds of clients.
+func (d *delivery) isUnusedBy(sub *subscriber) bool {
+	if sub.isSemaphore {
+		return d.skipsSemaphore || d.botsOnly
+	}
+	return d.onlySemaphore || d.botsOnly && !sub.caller.Bot
 }
 
 // startTimer calls a function on the shard after a delay. *isRunning is true until then, and further calls do nothing.
@@ -154,7 +164,7 @@ func (s *shard) deliver(d *delivery) {
 	s.audiences.eachActive(d, func(sub *subscriber) {
 		visits++
 		switch {
-		case sub.connID == d.exceptConn, d.botsOnly && !sub.caller.Bot:
+		case sub.connID == d.exceptConn, d.isUnusedBy(sub):
 			return
 		case hasExceptAudience && sub.isIn(d.exceptAudience):
 			if changesMembers { // it got another form of the event, whose topic doesn't name the community
@@ -256,7 +266,7 @@ func (s *shard) subscribe(m *subscribe) {
 	if sub == nil {
 		sub = &subscriber{
 			socket: m.socket, conn: m.conn, caller: m.caller, connID: m.caller.Conn, startPosition: s.audiences.lastPosition,
-			hasSink: m.socket.Sink() != nil, subscribedAt: socket.Now(),
+			hasSink: m.socket.Sink() != nil, isSemaphore: m.caller.UsesFlags, subscribedAt: socket.Now(),
 		}
 		s.audiences.subscribers[m.socket] = sub
 		s.relay.sockets.Add(1)

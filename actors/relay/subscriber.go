@@ -25,6 +25,7 @@ type subscriber struct {
 	parked       bool        // its session may resume
 	toResume     bool        // see Relay.SubscribeToResume
 	hasSink      bool        // see sink.go
+	isSemaphore  bool        // caller.UsesFlags
 	needsImplied bool        // it holds protocol.ImpliedEventsKey
 	lostEvents   bool        // too many were held back, so its session cannot resume
 
@@ -141,8 +142,7 @@ func (s *subscriber) receivedAfter(position uint64) []*delivery {
 
 // received reports whether an event in one of the subscriber's audiences was sent to it, by the same rules as shard.deliver.
 func (s *subscriber) received(d *delivery) bool {
-	isExcluded := s.connID == d.exceptConn || (d.botsOnly && !s.caller.Bot) ||
-		(d.exceptAudience.Kind != 0 && s.wasIn(d.exceptAudience, d.position))
+	isExcluded := s.connID == d.exceptConn || d.isUnusedBy(s) || (d.exceptAudience.Kind != 0 && s.wasIn(d.exceptAudience, d.position))
 	return !isExcluded && !s.resumption.received(d) // an event is not sent again if an earlier socket of the session got it
 }
 

@@ -29,7 +29,7 @@ func (s *Service) publicClipsOf(c command[protocol.ListUserClips]) ([]protocol.C
 }
 
 func (s *Service) updateClip(c command[protocol.UpdateClip]) (protocol.Clip, error) {
-	return s.cfg.DB.UpdateClip(c, c.Req.ID, c.Caller.UserID, c.Req.IsPublic)
+	return s.cfg.DB.UpdateClip(c, c.Req.ID, c.Caller.UserID, c.Req.IsPublic, c.Req.Name)
 }
 
 // deleteClip deletes a clip and removes it from the messages that show it.

@@ -85,7 +85,7 @@ func (s *Service) authorizeDownload(c command[protocol.GetContent]) (protocol.Fi
 // readableThumbnail is readableFile for a request that needs the thumbnail of the file.
 func (s *Service) readableThumbnail(c command[protocol.GetFile]) (protocol.FileGrant, error) {
 	grant, err := s.readableFile(c, c.Caller.UserID, c.Req.ID)
-	if err == nil && grant.Thumbnail == "" {
+	if err == nil && !grant.File.HasThumbnail {
 		err = protocol.ErrNoThumbnail
 	}
 	return grant, err
@@ -95,7 +95,8 @@ func (s *Service) fileMetadata(c command[protocol.GetFile]) (protocol.FileMetada
 	grant, err := s.readableFile(c, c.Caller.UserID, c.Req.ID)
 	file := &grant.File
 	return protocol.FileMetadata{
-		ID: file.ID, Filename: file.Filename, MimeType: file.MimeType, FileType: file.FileType, Size: file.Size, HasThumbnail: grant.Thumbnail != "",
+		ID: file.ID, Filename: file.Filename, MimeType: file.MimeType, FileType: file.FileType, Size: file.Size,
+		HasThumbnail: file.HasThumbnail,
 	}, err
 }
 
@@ -108,8 +109,8 @@ func (s *Service) createFileLink(c command[protocol.GetFile]) (link protocol.Sig
 	return *s.cfg.Files.Link(grant.File.ID, c.Caller.UserID, time.Now()), nil
 }
 
-// readableFile returns a file if the user may read it. Instance owners get no special access. After ErrFileDenied it
-// retries briefly, because the message that gives the user access to the file may still be unstored.
+// readableFile returns a file if the user may read it. After ErrFileDenied it retries briefly, because the message
+// that gives the user access to the file may still be unstored.
 func (s *Service) readableFile(ctx context.Context, user protocol.UserID, id protocol.FileID) (grant protocol.FileGrant, err error) {
 	dispatch.RetryWhileUnstored(ctx, s.storeTimeout, func() (done bool) {
 		var access persistence.FileAccess

@@ -18,7 +18,6 @@ func init() {
 	atEdge(protocol.GIFFeatured, func(s *Service, c command[protocol.ListFeaturedGIFs]) (protocol.GIFPage, error) {
 		return s.searchGIFs(c, protocol.SearchGIFs{Limit: c.Req.Limit, Position: c.Req.Position})
 	})
-	afterActor(protocol.InstancePublic, (*Service).addGIFSetting)
 }
 
 func (s *Service) searchGIFs(ctx context.Context, req protocol.SearchGIFs) (protocol.GIFPage, error) {
@@ -26,13 +25,4 @@ func (s *Service) searchGIFs(ctx context.Context, req protocol.SearchGIFs) (prot
 		return protocol.GIFPage{}, errNoGIFProvider
 	}
 	return s.cfg.SearchGIFs(ctx, req)
-}
-
-// addGIFSetting adds what the instance actor can't know: the node that the client is connected to runs its searches.
-func (s *Service) addGIFSetting(_ command[protocol.GetPublicSettings], stored *protocol.PublicSettings) (protocol.PublicSettings, error) {
-	settings := *stored
-	settings.DesktopBrowserLogin = s.cfg.HasWebClient
-	settings.GIFSearchEnabled = s.cfg.SearchGIFs != nil
-	settings.PasswordResetEnabled = s.cfg.Email.IsEnabled()
-	return settings, nil
 }

@@ -41,6 +41,8 @@ const (
 
 // atEdge registers the handler of an operation that has no actor. It runs only if the request is valid and the caller
 // has the permission in the operation's row.
+//
+//go:noinline
 func atEdge[Req, Rep any](op *protocol.Op[Req, Rep], f func(*Service, command[Req]) (Rep, error)) {
 	registrations = append(registrations, registration{&op.Operation, stageEdge, func(s *Service) {
 		s.dispatcher.Handle(&op.Operation, func(ctx context.Context, cmd, _ any) (any, error) {
@@ -51,6 +53,8 @@ func atEdge[Req, Rep any](op *protocol.Op[Req, Rep], f func(*Service, command[Re
 
 // beforeActor registers a handler that changes or refuses a command before its actor gets it. The actor has not checked
 // the permission yet, and the request may be invalid (c.Invalid).
+//
+//go:noinline
 func beforeActor[Req, Rep any](op *protocol.Op[Req, Rep], f func(*Service, command[Req]) error) {
 	registrations = append(registrations, registration{&op.Operation, stageBeforeActor, func(s *Service) {
 		s.dispatcher.BeforeActor(&op.Operation, func(ctx context.Context, cmd any) error {
@@ -60,6 +64,8 @@ func beforeActor[Req, Rep any](op *protocol.Op[Req, Rep], f func(*Service, comma
 }
 
 // afterActor registers a handler that turns an actor's reply (Rep, often a grant) into the reply for the caller (Final).
+//
+//go:noinline
 func afterActor[Req, Rep, Final any](op *protocol.Op[Req, Rep], f func(*Service, command[Req], *Rep) (Final, error)) {
 	afterActorUntyped(op, func(s *Service, c anyCommand, actorReply any) (any, error) {
 		typedReply, err := cluster.ReplyAs[Rep](actorReply, nil) // nil: the actor returned no error
@@ -72,6 +78,8 @@ func afterActor[Req, Rep, Final any](op *protocol.Op[Req, Rep], f func(*Service,
 
 // afterActorUntyped is afterActor for a handler that serves several types of requests or replies. f must return its
 // result in the form of toReply.
+//
+//go:noinline
 func afterActorUntyped[Req, Rep any](op *protocol.Op[Req, Rep], f func(*Service, anyCommand, any) (any, error)) {
 	registrations = append(registrations, registration{&op.Operation, stageAfterActor, func(s *Service) {
 		s.dispatcher.Handle(&op.Operation, func(ctx context.Context, cmd, actorReply any) (any, error) {

@@ -18,7 +18,7 @@ func (s *Service) ownMemberships(c command[protocol.None]) ([]protocol.Membershi
 }
 
 func (s *Service) listMembers(c command[protocol.ListMembers], _ *protocol.MembersGrant) (any, error) {
-	if c.Req.ContinuationToken != nil {
+	if c.Req.ContinuationToken != nil || c.Caller.UsesFlags {
 		return toReply(s.memberPage(c))
 	}
 	return toReply(s.cfg.DB.Members(c, c.Req.CommunityID, protocol.ParseMemberCursor(c.Req.After), c.Req.Limit))
@@ -26,7 +26,8 @@ func (s *Service) listMembers(c command[protocol.ListMembers], _ *protocol.Membe
 
 func (s *Service) memberPage(c command[protocol.ListMembers]) (page protocol.MemberPage, err error) {
 	limit := min(c.Req.Limit, protocol.MaxMemberPage)
-	members, err := s.cfg.DB.MembersWithRoles(c, c.Req.CommunityID, protocol.ParseMemberCursor(*c.Req.ContinuationToken), limit)
+	after := protocol.ParseMemberCursor(protocol.ValueOr(c.Req.ContinuationToken, ""))
+	members, err := s.cfg.DB.MembersWithRoles(c, c.Req.CommunityID, after, limit)
 	page.Members = append([]protocol.Membership{}, members...) // an empty list is [] in JSON, not null
 	if len(members) == limit {
 		last := members[limit-1]

@@ -12,6 +12,7 @@ func init() {
 	atEdge(protocol.NotificationList, (*Service).listNotifications)
 	atEdge(protocol.NotificationCount, (*Service).countUnreadNotifications)
 	atEdge(protocol.NotificationSubscriptions, (*Service).debugSubscriptions)
+	atEdge(protocol.NotificationOverrideList, (*Service).listNotificationLevels)
 	beforeActor(protocol.NotificationSettingsUpdate, (*Service).normalizeNotificationSettings)
 	afterActor(protocol.NotificationOverrideGet, (*Service).getNotificationLevel)
 	afterActor(protocol.NotificationOverrideSet, (*Service).setNotificationLevel)
@@ -52,6 +53,10 @@ func (s *Service) countUnreadNotifications(c command[protocol.None]) (protocol.C
 
 func (s *Service) getNotificationLevel(c command[protocol.GetChannelOverride], _ *protocol.OverrideGrant) (*protocol.ChannelOverride, error) {
 	return s.cfg.DB.ChannelOverride(c, c.Caller.UserID, c.Req.ChannelID)
+}
+
+func (s *Service) listNotificationLevels(c command[protocol.None]) ([]protocol.ChannelOverride, error) {
+	return s.cfg.DB.ChannelOverrides(c, c.Caller.UserID)
 }
 
 // debugSubscriptions lists the caller's own web push subscriptions. Only instance owners may call it.

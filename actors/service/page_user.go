@@ -18,16 +18,14 @@ const (
 type cachedUser struct {
 	user     protocol.PageUser
 	revision uint32 // of the account, before it was read
-	expires  time.Time
 }
 
 // pageUsers returns those of the users who exist. If Postgres fails, it returns only the cached ones.
 func (s *Service) pageUsers(ctx context.Context, ids []protocol.UserID) []protocol.PageUser {
 	users, missing := make([]protocol.PageUser, 0, len(ids)), map[protocol.UserID]uint32{}
-	start := time.Now()
 	for _, id := range ids {
 		revision := s.cfg.AccountRevision(id)
-		if cached, ok := s.cachedUsers.Get(id); ok && cached.revision == revision && start.Before(cached.expires) {
+		if cached, ok := s.cachedUsers.Get(id); ok && cached.revision == revision {
 			users = append(users, cached.user)
 		} else {
 			missing[id] = revision
@@ -43,7 +41,7 @@ func (s *Service) pageUsers(ctx context.Context, ids []protocol.UserID) []protoc
 		user := protocol.PageUser{SenderProfile: sender, Placeholder: p.Placeholder}
 		users = append(users, user)
 		if !p.Placeholder { // imports and claims change placeholders without an invalidation
-			s.cachedUsers.Add(p.ID, cachedUser{user, missing[p.ID], start.Add(cachedUserLifetime)})
+			s.cachedUsers.Add(p.ID, cachedUser{user, missing[p.ID]})
 		}
 	}
 	return users

@@ -30,7 +30,13 @@ const (
 func (s *Service) userPresence(c command[protocol.GetPresence]) (protocol.PresenceOf, error) {
 	id, _ := protocol.ParseID[protocol.UserID](c.Req.UserID) // zero for a malformed id
 	online, err := s.onlineAmong(c, c.Caller.UserID, []protocol.UserID{id})
-	return protocol.PresenceOf{UserID: c.Req.UserID, IsOnline: online.has(id), Availability: online.availability(id)}, err
+	p := protocol.PresenceOf{UserID: c.Req.UserID, IsOnline: online.has(id), Status: "offline", Availability: online.availability(id)}
+	if p.Availability == protocol.AvailabilityIdle {
+		p.Status = "idle"
+	} else if p.IsOnline {
+		p.Status = "online"
+	}
+	return p, err
 }
 
 // presenceOfUsers reports which users of a comma-separated list of ids are online. Malformed ids count as offline.
@@ -57,11 +63,17 @@ func (s *Service) allOnline(c command[protocol.ListOnline]) (presences protocol.
 	if err != nil {
 		return presences, err
 	}
-	found := &onlineUsers{}
+	found, aboutAll := &onlineUsers{}, &protocol.AskOnlineMembers{IsBounded: c.Caller.UsesFlags}
+	if aboutAll.IsBounded { // the communities may leave out friends, who can be more than askUsers asks
+		if found, err = s.onlineAmong(c, c.Caller.UserID, friendsAndGroupMembers); err != nil {
+			return presences, err
+		}
+		friendsAndGroupMembers = nil
+	}
 	work, ctx := errgroup.WithContext(c)
 	work.SetLimit(maxConcurrentAsks)
 	for _, community := range communities {
-		work.Go(func() error { return s.askMembers(ctx, community.ID, nil /* all members */, found) })
+		work.Go(func() error { return s.askMembers(ctx, community.ID, aboutAll, found) })
 	}
 	s.askUsers(ctx, work, friendsAndGroupMembers, found)
 	err = work.Wait()
@@ -78,13 +90,20 @@ func (s *Service) communityPresence(c command[protocol.GetCommunityPresence]) (p
 	if _, err := s.dispatcher.Authorize(c, &protocol.MemberList.Operation, c.Caller, in); err != nil {
 		return p, err
 	}
+	question := &protocol.AskOnlineMembers{IsBounded: c.Caller.UsesFlags}
 	online, err := cluster.ReplyAs[protocol.OnlineMembers](
-		s.cfg.Cluster.Ask(c, string(protocol.KindCommunity), c.Req.CommunityID.String(), &protocol.AskOnlineMembers{}))
+		s.cfg.Cluster.Ask(c, string(protocol.KindCommunity), c.Req.CommunityID.String(), question))
 	if err != nil {
 		return p, err
 	}
 	p.OnlineUserIDs = append([]protocol.UserID{} /* not null */, online.Users...)
-	p.OnlineCount, p.MemberCount = len(online.Users), online.Members
+	p.IdleUserIDs = []protocol.UserID{}
+	for _, member := range online.Unavailable {
+		if member.Availability == protocol.AvailabilityIdle {
+			p.IdleUserIDs = append(p.IdleUserIDs, member.User)
+		}
+	}
+	p.OnlineCount, p.MemberCount = len(online.Users)+online.LeftOut, online.Members
 	return p, nil
 }
 
@@ -104,13 +123,17 @@ func (o *onlineUsers) availability(user protocol.UserID) protocol.Availability {
 
 // presences returns the reply about some users. ids has them by their keys in the reply.
 func (o *onlineUsers) presences(ids map[string]protocol.UserID) protocol.Presences {
-	p := protocol.Presences{Presence: map[string]bool{}, Availability: map[string]protocol.Availability{}}
+	p := protocol.Presences{Presence: map[string]bool{}, IdleUserIDs: []string{}, Availability: map[string]protocol.Availability{}}
 	for key, id := range ids {
 		p.Presence[key] = o.has(id)
 		if availability := o.availability(id); availability != "" {
 			p.Availability[key] = availability
 		}
+		if p.Availability[key] == protocol.AvailabilityIdle {
+			p.IdleUserIDs = append(p.IdleUserIDs, key)
+		}
 	}
+	slices.Sort(p.IdleUserIDs) // so that the same answer has the same ETag
 	return p
 }
 
@@ -135,18 +158,18 @@ func (s *Service) onlineAmong(ctx context.Context, caller protocol.UserID, ids [
 			askDirectly = append(askDirectly, users[0])
 			continue
 		}
-		work.Go(func() error { return s.askMembers(ctx, community, users, found) })
+		work.Go(func() error { return s.askMembers(ctx, community, &protocol.AskOnlineMembers{Users: users}, found) })
 	}
 	s.askUsers(ctx, work, askDirectly, found)
 	return found, work.Wait()
 }
 
-// askMembers asks a community which of the users are online, and adds them to found. If users is nil, it asks about all members.
+// askMembers asks a community who is online, and adds them to found.
 func (s *Service) askMembers(
-	ctx context.Context, community protocol.CommunityID, users []protocol.UserID, found *onlineUsers,
+	ctx context.Context, community protocol.CommunityID, question *protocol.AskOnlineMembers, found *onlineUsers,
 ) (err error) {
 	defer panics.Recover(&err)
-	reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), &protocol.AskOnlineMembers{Users: users})
+	reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), question)
 	if m, ok := reply.(*protocol.OnlineMembers); ok && err == nil {
 		for _, u := range m.Users {
 			found.Store(u, protocol.Availability(""))

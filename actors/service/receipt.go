@@ -9,7 +9,8 @@ import (
 func init() {
 	afterActorUntyped(protocol.ReceiptCounts, (*Service).listUnread)
 	afterActor(protocol.ReceiptMark, (*Service).markRead)
-	beforeActor(protocol.ReceiptMarkCommunity, (*Service).awaitChannelMessages)
+	beforeActor(protocol.ReceiptMarkCommunity, awaitChannelMessages[protocol.MarkCommunityRead])
+	beforeActor(protocol.ReceiptMarkChannels, awaitChannelMessages[protocol.MarkChannelsRead])
 	afterActor(protocol.ReceiptMarkUnread, (*Service).markUnread)
 	afterActor(protocol.ReceiptCount, (*Service).unreadCount)
 	afterActor(protocol.ReceiptLast, (*Service).lastRead)
@@ -29,11 +30,17 @@ func (s *Service) markRead(c command[protocol.MarkRead], g *protocol.ReadGrant) 
 	if !c.Req.WantsEcho() {
 		m.WithoutEcho = c.Caller.Conn
 	}
-	return s.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
+	reply, err := s.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
+	if stored, ok := reply.(*protocol.Receipt); ok && stored.LastReadMessageID == nil && c.Caller.UsesFlags {
+		receipt := *stored
+		receipt.LastReadMessageID = &m.Message // such a client can't decode null, which stands for a later message that was deleted
+		return &receipt, err
+	}
+	return reply, err
 }
 
 // awaitChannelMessages waits until Postgres has all messages that the caller may have seen, so that the marks cover them.
-func (s *Service) awaitChannelMessages(c command[protocol.MarkCommunityRead]) error {
+func awaitChannelMessages[Req any](s *Service, c command[Req]) error {
 	s.awaitUnstored(c, c.Caller, true /* alsoChannels */)
 	return nil
 }

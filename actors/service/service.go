@@ -16,6 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
+	"github.com/rookery-chat/rookery/protocol/expiring"
 )
 
 // Config holds what a Service needs. A field is required unless its comment says what nil means.
@@ -73,9 +74,10 @@ type Service struct {
 	fileDeletions job.FileDeletions
 	sso           *sso.Client
 	templateSlot  chan struct{} // see readDiscordTemplate
+	captureSlots  chan struct{} // has an element for each capture in the background
 
 	lastMessages *lru.Cache[protocol.Place, lastMessage] // these may be unstored
-	cachedUsers  *lru.Cache[protocol.UserID, cachedUser]
+	cachedUsers  expiring.Cache[protocol.UserID, cachedUser]
 	storeTimeout time.Duration // dispatch.StoreTimeout, except in tests
 }
 
@@ -85,10 +87,11 @@ func New(d *dispatch.Dispatcher, cfg Config) *Service {
 	s := &Service{
 		cfg: cfg, dispatcher: d, storeTimeout: dispatch.StoreTimeout, sso: sso.NewClient(), templateSlot: make(chan struct{}, 1),
 		fileDeletions: job.FileDeletions{DB: cfg.DB, Cluster: cfg.Cluster, Log: cfg.Log},
+		captureSlots:  make(chan struct{}, maxBackgroundCaptures),
 	}
 	s.sso.Discord = cfg.Discord
 	s.lastMessages, _ = lru.New[protocol.Place, lastMessage](maxRecentPlaces) // fails only for sizes below one
-	s.cachedUsers, _ = lru.New[protocol.UserID, cachedUser](maxCachedUsers)
+	s.cachedUsers = expiring.New[protocol.UserID, cachedUser](maxCachedUsers, cachedUserLifetime)
 	for _, r := range registrations {
 		r.addTo(s)
 	}

@@ -1,6 +1,7 @@
 package socket
 
 import (
+	"bytes"
 	"encoding/binary"
 	"encoding/json"
 	"strings"
@@ -47,7 +48,7 @@ type Frame struct {
 	tail             atomic.Pointer[[]byte] // the part of a native event that is the same for all receivers
 	offsetRemoved    atomic.Pointer[Frame]
 	reactionsCounted atomic.Pointer[Frame]
-	spansConverted   atomic.Pointer[Frame]
+	translated       atomic.Pointer[Frame]
 	compressed       atomic.Pointer[Frame]
 
 	compressing sync.Mutex // the shards of the relay ask at the same moment, and only one should do the work
@@ -102,15 +103,14 @@ func (f *Frame) withReactionCounts() *Frame {
 	})
 }
 
-// withSpanFlags returns the event with flags instead of Markdown.
-func (f *Frame) withSpanFlags() *Frame {
-	return cached(&f.spansConverted, func() *Frame {
-		payload, hasChanged := protocol.WithFlags(f.event.Payload)
-		if !hasChanged {
+// forSemaphore returns the event as current clients of Semaphore Chat expect it.
+func (f *Frame) forSemaphore() *Frame {
+	return cached(&f.translated, func() *Frame {
+		event := f.event
+		event.Name, event.Payload = protocol.SemaphoreForm(event.Name, event.Payload)
+		if event.Name == f.event.Name && bytes.Equal(event.Payload, f.event.Payload) {
 			return f
 		}
-		event := f.event
-		event.Payload = payload
 		return NewFrame(event)
 	})
 }
@@ -138,7 +138,7 @@ func (f *Frame) DropEncoded() {
 	f.tail.Store(nil)
 	f.offsetRemoved.Store(nil)
 	f.reactionsCounted.Store(nil)
-	f.spansConverted.Store(nil)
+	f.translated.Store(nil)
 	f.compressed.Store(nil)
 }
 

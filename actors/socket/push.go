@@ -55,8 +55,8 @@ func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlus
 
 // entryFor returns the queue entry for an event, in the form that this client needs.
 func (s *Socket) entryFor(f *Frame, number int64) entry {
-	if s.isAny(spanFlags) {
-		f = f.withSpanFlags()
+	if s.isAny(semaphoreForms) {
+		f = f.forSemaphore()
 	}
 	if s.isAny(withoutOffsets) { // an offset is Socket.IO's event id
 		f = f.withoutOffset()

@@ -48,7 +48,7 @@ const (
 	released                           // the descriptor is closed
 	withoutOffsets                     // Socket.IO events omit their id (offset), which a client needs only to resume
 	reactionCounts                     // see UseReactionCounts
-	spanFlags                          // see UseSpanFlags
+	semaphoreForms                     // see UseSemaphoreForms
 )
 
 // isAny reports whether the socket has at least one of the flags. The caller holds the mutex.
@@ -64,10 +64,10 @@ func (s *Socket) UseReactionCounts() {
 	s.mu.Unlock()
 }
 
-// UseSpanFlags converts the Markdown in all further events to flags.
-func (s *Socket) UseSpanFlags() {
+// UseSemaphoreForms translates all further events with protocol.SemaphoreForm.
+func (s *Socket) UseSemaphoreForms() {
 	s.mu.Lock()
-	s.flags |= spanFlags
+	s.flags |= semaphoreForms
 	s.mu.Unlock()
 }
 

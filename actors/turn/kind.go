@@ -26,6 +26,10 @@ type Env struct {
 	FetchPreviews func(protocol.PreviewRequest)
 	// Sends push notifications about a new report or alert. Must not block. May be nil.
 	PushReport func(persistence.ReportAudience)
+	// Sends or withdraws the push notifications about a friend request. Must not block. May be nil.
+	PushFriendship func(protocol.FriendshipID)
+	// Removes the alerts that a user has read from their phones. Must not block. May be nil.
+	ClearAlerts func(protocol.PushedAlert)
 
 	Observer Observer // may be nil
 }
@@ -108,6 +112,8 @@ const (
 )
 
 // On registers the handler of an operation, which clients call with commands.
+//
+//go:noinline
 func On[S, Req, Rep any](k *Kind[S], op *protocol.Op[Req, Rep], handle func(s *S, t Turn, req Req) (Outcome, error), opts ...Option) {
 	k.add(reflect.TypeFor[*protocol.Command[Req]](), &op.Operation, opts, func(s *S, t Turn, msg any) (Outcome, error) {
 		return handle(s, t, msg.(*protocol.Command[Req]).Req)
@@ -115,6 +121,8 @@ func On[S, Req, Rep any](k *Kind[S], op *protocol.Op[Req, Rep], handle func(s *S
 }
 
 // OnMessage registers the handler of a message between actors.
+//
+//go:noinline
 func OnMessage[S, M any](k *Kind[S], handle func(s *S, t Turn, m *M) (Outcome, error), opts ...Option) {
 	k.add(reflect.TypeFor[*M](), nil /* no operation */, opts, func(s *S, t Turn, msg any) (Outcome, error) {
 		return handle(s, t, msg.(*M))
@@ -133,4 +141,9 @@ func (k *Kind[S]) add(msgType reflect.Type, op *protocol.Operation, opts []Optio
 		h.options |= o
 	}
 	k.handlers[msgType] = h
+}
+
+// Handles reports whether the kind has a handler for the operation.
+func (k *Kind[S]) Handles(op *protocol.Operation) bool {
+	return k.handlers[reflect.PointerTo(op.Command())] != nil
 }

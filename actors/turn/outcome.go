@@ -121,6 +121,8 @@ func Await(work func(ctx context.Context) error, next Continuation) (Outcome, er
 }
 
 // AwaitResult is like Await, but passes the result of work to next.
+//
+//go:noinline
 func AwaitResult[R any](work func(ctx context.Context) (R, error), next func(t Turn, result R) (Outcome, error)) (Outcome, error) {
 	return Outcome{Task: func(ctx context.Context) (Continuation, error) {
 		result, err := work(ctx)

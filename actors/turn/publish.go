@@ -36,6 +36,9 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 		a.sendToAllRelays(&out.MoveSockets[i])
 	}
 	for _, e := range out.Events {
+		if e.IsOnlyForSemaphore() && a.env.Node.View().LowestRevision() < protocol.SemaphoreEventsRevision {
+			continue
+		}
 		a.eventCount++
 		serial := protocol.Serial{From: a.eventSource, N: a.eventCount} // identifies the event, so duplicates can be recognized
 		fanout := &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent, Readers: keysOf(e.Topics, readers)}

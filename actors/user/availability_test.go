@@ -71,7 +71,7 @@ func TestInvisible(t *testing.T) {
 
 	conn, connected := w.connect("n2")
 	results := []result{connected}
-	online := w.run(w.s.replyWhetherOnline(w.turn(), nil)).reply.(*protocol.IsOnline)
+	online := w.run(w.s.replyWhetherOnline(w.turn(), &protocol.AskOnline{})).reply.(*protocol.IsOnline)
 	if *online != (protocol.IsOnline{Active: true}) {
 		t.Errorf("answer %+v, want offline but active", online)
 	}

@@ -25,7 +25,7 @@ func (s *State) cleanUp(_ turn.Turn, m *protocol.CleanUp) (turn.Outcome, error) 
 			out.Reply = nil
 		}
 		for _, f := range p.FriendRequests {
-			out.Events = append(out.Events, friendshipEvents(f, !m.Restores /* deleted */)...)
+			out.Events = append(out.Events, s.friendshipEvents(f, !m.Restores /* deleted */)...)
 		}
 		var reloads []turn.Ask
 		for _, c := range p.Renamed {

@@ -26,8 +26,20 @@ func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcom
 	return turn.AwaitResult(func(ctx context.Context) (protocol.GroupID, error) {
 		return s.db.OpenGroup(ctx, group)
 	}, func(_ turn.Turn, id protocol.GroupID) (turn.Outcome, error) {
-		return admitMembers(id, group.Members), nil
+		out := admitMembers(id, group.Members)
+		if id == group.ID { // nobody learns that the user has opened an existing DM
+			out.Events = []protocol.Event{groupCreated(id, group.Members)}
+		}
+		return out, nil
 	})
+}
+
+func groupCreated(id protocol.GroupID, members []protocol.UserID) protocol.Event {
+	topics := make([]protocol.Topic, len(members))
+	for i, member := range members {
+		topics[i] = protocol.UserTopic(member)
+	}
+	return protocol.SemaphoreGroupCreated.With(protocol.NewGroup{GroupID: id, MemberIDs: members}).To(topics...)
 }
 
 // admitMembers asks the group's actor to load its members and to have their sockets join its topic.

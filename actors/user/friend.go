@@ -2,7 +2,9 @@ package user
 
 import (
 	"context"
+	"maps"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -32,9 +34,36 @@ func (s *State) requestFriend(t turn.Turn, req protocol.RequestFriend) (turn.Out
 		return turn.Outcome{}, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot send friend request to yourself")
 	}
 	request := protocol.Friendship{ID: req.ID, UserAID: s.id, UserBID: req.UserID, CreatedAt: t.Now, Status: protocol.FriendPending}
-	return publishFriendship(false /* deleted */, func(ctx context.Context) (protocol.Friendship, error) {
+	wantsAlert := false
+	return turn.AwaitResult(func(ctx context.Context) (f protocol.Friendship, err error) {
+		if wantsAlert, err = s.db.WantsFriendRequestAlerts(ctx, req.UserID); err != nil {
+			return f, err
+		}
 		return s.db.RequestFriend(ctx, request)
+	}, func(t turn.Turn, f protocol.Friendship) (turn.Outcome, error) {
+		out := s.friendshipChanged(f, false /* deleted */)
+		if wantsAlert && f.Status == protocol.FriendPending {
+			out.Events = append(out.Events, s.alertRecipient(t.Now, f)...)
+		}
+		return out, nil
 	})
+}
+
+// alertRecipient makes the clients of Semaphore Chat show a notification about a new request, unless they have recently.
+func (s *State) alertRecipient(now protocol.Instant, f protocol.Friendship) []protocol.Event {
+	maps.DeleteFunc(s.alertedFriends, func(_ protocol.UserID, at protocol.Instant) bool {
+		return now-at >= milliseconds(rules.FriendRequestPause)
+	})
+	if _, isPaused := s.alertedFriends[f.UserBID]; isPaused {
+		return nil
+	}
+	if s.alertedFriends == nil {
+		s.alertedFriends = map[protocol.UserID]protocol.Instant{}
+	}
+	s.alertedFriends[f.UserBID] = now
+	sender := protocol.Author{ID: s.id, Username: s.user.Username, DisplayName: s.user.DisplayName, AvatarID: s.user.AvatarID}
+	alert := protocol.FriendRequestAlert{FriendshipID: f.ID, Sender: sender, SentAt: now}
+	return []protocol.Event{protocol.SemaphoreFriendRequestNotify.With(alert).To(protocol.UserTopic(f.UserBID))}
 }
 
 func (s *State) acceptFriend(t turn.Turn, req protocol.AcceptFriend) (turn.Outcome, error) {
@@ -67,25 +96,26 @@ func (s *State) removeFriend(t turn.Turn, req protocol.RemoveFriend) (turn.Outco
 // changeFriendship accepts a friend request (change.Accept), or deletes a request or a friendship, if change allows it.
 func (s *State) changeFriendship(t turn.Turn, id protocol.FriendshipID, change persistence.FriendChange) (turn.Outcome, error) {
 	deleted := !change.Accept
-	return publishFriendship(deleted, func(ctx context.Context) (protocol.Friendship, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.Friendship, error) {
 		return s.db.ChangeFriendship(ctx, t.Lease, id, change)
+	}, func(_ turn.Turn, f protocol.Friendship) (turn.Outcome, error) {
+		return s.friendshipChanged(f, deleted), nil
 	})
 }
 
-// publishFriendship calls write, which stores or deletes a friendship or a request, and notifies both users. After a
-// deletion the reply is Success, otherwise the friendship.
-func publishFriendship(deleted bool, write func(context.Context) (protocol.Friendship, error)) (turn.Outcome, error) {
-	return turn.AwaitResult(write, func(_ turn.Turn, f protocol.Friendship) (turn.Outcome, error) {
-		out := turn.Outcome{Reply: &f, Events: friendshipEvents(f, deleted)}
-		if deleted {
-			out.Reply = &protocol.Success{Success: true}
-		}
-		return out, nil
-	})
+// friendshipChanged notifies both users that a friendship or a request was stored or deleted. After a deletion the reply
+// is Success, otherwise the friendship.
+func (s *State) friendshipChanged(f protocol.Friendship, deleted bool) turn.Outcome {
+	s.phones.updateFriendRequest(f.ID)
+	out := turn.Outcome{Reply: &f, Events: s.friendshipEvents(f, deleted)}
+	if deleted {
+		out.Reply = &protocol.Success{Success: true}
+	}
+	return out
 }
 
-// friendshipEvents returns an event for each of the two users.
-func friendshipEvents(f protocol.Friendship, deleted bool) []protocol.Event {
+// friendshipEvents informs both users of a change that this one has made.
+func (s *State) friendshipEvents(f protocol.Friendship, deleted bool) []protocol.Event {
 	eventFor := func(to, other protocol.UserID, direction string) protocol.Event {
 		update := protocol.FriendshipUpdated{UserID: other, FriendshipID: f.ID}
 		if !deleted {
@@ -96,7 +126,27 @@ func friendshipEvents(f protocol.Friendship, deleted bool) []protocol.Event {
 		}
 		return protocol.EventFriendshipUpdated.With(update).To(protocol.UserTopic(to))
 	}
-	return []protocol.Event{eventFor(f.UserAID, f.UserBID, "sent"), eventFor(f.UserBID, f.UserAID, "received")}
+	named := s.friendshipChange(f, deleted).With(protocol.FriendshipRef{FriendshipID: f.ID, UserAID: f.UserAID, UserBID: f.UserBID})
+	return []protocol.Event{
+		eventFor(f.UserAID, f.UserBID, "sent"), eventFor(f.UserBID, f.UserAID, "received"),
+		named.To(protocol.UserTopic(f.UserAID), protocol.UserTopic(f.UserBID)),
+	}
+}
+
+// friendshipChange returns Semaphore Chat's event for a change by this user. It must not reveal whether a block is the cause.
+func (s *State) friendshipChange(f protocol.Friendship, deleted bool) protocol.EventType[protocol.FriendshipRef] {
+	switch {
+	case f.Status == protocol.FriendAccepted && deleted:
+		return protocol.SemaphoreFriendRemoved
+	case f.Status == protocol.FriendAccepted:
+		return protocol.SemaphoreFriendRequestAccepted
+	case !deleted:
+		return protocol.SemaphoreFriendRequestSent
+	case s.isSender(f):
+		return protocol.SemaphoreFriendRequestCancelled
+	default:
+		return protocol.SemaphoreFriendRequestDeclined
+	}
 }
 
 // blockUser ends a friendship, and prevents friend requests and direct messages from the other user.
@@ -130,7 +180,8 @@ func (s *State) changeBlock(update protocol.BlockUpdated,
 	}, func(_ turn.Turn, groups []protocol.GroupID) (turn.Outcome, error) {
 		out := afterListenersChanged(s.notifyGroups(groups, update.Blocked), s.communities) // replies once all have answered
 		if ended != nil {
-			out.Events = friendshipEvents(*ended, true /* deleted */)
+			s.phones.updateFriendRequest(ended.ID)
+			out.Events = s.friendshipEvents(*ended, true /* deleted */)
 		}
 		out.Events = append(out.Events, s.toDevices(protocol.EventBlockUpdated.With(update)))
 		return out, nil

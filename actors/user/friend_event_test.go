@@ -22,6 +22,9 @@ func TestFriendshipEvents(t *testing.T) {
 		names := map[protocol.UserID]string{ada: "ada", bob: "bob"}
 		var got []string
 		for _, e := range r.events {
+			if e.IsOnlyForSemaphore() {
+				continue
+			}
 			var p struct {
 				protocol.FriendshipUpdated
 				Blocked *bool

@@ -16,21 +16,30 @@ func (s *State) markNotificationRead(_ turn.Turn, req protocol.ReadNotification)
 
 // dismissNotification removes a notification from the list that the user sees.
 func (s *State) dismissNotification(_ turn.Turn, req protocol.DismissNotification) (turn.Outcome, error) {
-	return turn.AwaitReply(func(ctx context.Context) (protocol.Notification, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.Notification, error) {
 		return s.db.DismissNotification(ctx, s.id, req.ID)
+	}, func(_ turn.Turn, n protocol.Notification) (turn.Outcome, error) {
+		return s.notificationRemoved(req.ID, &n), nil
 	})
+}
+
+func (s *State) notificationRemoved(id protocol.AnyID, reply any) turn.Outcome {
+	event := protocol.SemaphoreNotificationDismissed.With(protocol.NotificationWasRead{NotificationID: id})
+	return turn.Outcome{Reply: reply, Events: []protocol.Event{s.toDevices(event)}}
 }
 
 func (s *State) deleteNotification(_ turn.Turn, req protocol.DeleteNotification) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteNotification(ctx, s.id, req.ID)
-	}, turn.ReplyWith(&protocol.None{}))
+	}, func(turn.Turn) (turn.Outcome, error) { return s.notificationRemoved(req.ID, &protocol.None{}), nil })
 }
 
 func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotifications) (turn.Outcome, error) {
-	return turn.AwaitReply(func(ctx context.Context) (protocol.Count, error) {
-		markedAsRead, err := s.db.ReadNotifications(ctx, s.id)
-		return protocol.Count{Count: markedAsRead}, err
+	return turn.AwaitResult(func(ctx context.Context) (int, error) {
+		return s.db.ReadNotifications(ctx, s.id)
+	}, func(_ turn.Turn, markedAsRead int) (turn.Outcome, error) {
+		event := protocol.SemaphoreNotificationsRead.With(protocol.NotificationScope{Scope: "all"})
+		return turn.Outcome{Reply: &protocol.Count{Count: markedAsRead}, Events: []protocol.Event{s.toDevices(event)}}, nil
 	})
 }
 

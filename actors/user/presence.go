@@ -203,8 +203,11 @@ func (s *State) forcePublishOffline() turn.Outcome {
 }
 
 // replyWhetherOnline replies whether the user is online, or may be online with sockets that have not registered yet.
-func (s *State) replyWhetherOnline(t turn.Turn, _ *protocol.AskOnline) (turn.Outcome, error) {
+func (s *State) replyWhetherOnline(t turn.Turn, m *protocol.AskOnline) (turn.Outcome, error) {
 	_, active := s.countClients()
+	if m.Alert != nil && active == 0 {
+		s.phones.addAlert(*m.Alert)
+	}
 	presence := s.presenceOf(s.appearance())
 	return turn.Outcome{Reply: &protocol.IsOnline{
 		Online: presence.Online || s.mayHaveUnknownSockets(t) && !s.isInvisible(), Availability: presence.Availability, Active: active > 0,

@@ -149,13 +149,6 @@ func trimmed(p protocol.Patch[string]) protocol.Patch[string] {
 	return protocol.To(text)
 }
 
-// updateAppearance changes how the user's clients look, such as their colours, and replies with all such settings.
-func (s *State) updateAppearance(t turn.Turn, req protocol.UpdateAppearance) (turn.Outcome, error) {
-	return turn.AwaitReply(func(ctx context.Context) (protocol.Appearance, error) {
-		return s.db.ChangeAppearance(ctx, s.id, req, t.Now)
-	})
-}
-
 // publishLinkEvent tells the user's devices that somebody has created a reset link for the account.
 func (s *State) publishLinkEvent(_ turn.Turn, m *protocol.LinkEventAdded) (turn.Outcome, error) {
 	return turn.Outcome{Events: []protocol.Event{s.toDevices(protocol.EventLinkEventAdded.With(*m))}}, nil

@@ -12,6 +12,7 @@ import (
 
 // markReadBySending marks everything before a message that the user has sent as read, and notifies the user's devices.
 func (s *State) markReadBySending(t turn.Turn, m *protocol.AuthorHasRead) (turn.Outcome, error) {
+	s.phones.clearAlerts(s.id, m.In.Channel, m.Seq)
 	s.advancePosition(m.In, protocol.ReadPosition{Message: m.Message, Seq: m.Seq, At: m.At})
 	if s.isSettled(t.Now) && len(s.sockets) == 0 { // no device would get the event
 		return turn.Outcome{}, nil
@@ -51,6 +52,7 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	if m.IsOneWay && m.Pending.At <= s.receiptsForgottenAt { // marking as unread may have overtaken it
 		return turn.Outcome{}, nil
 	}
+	s.phones.clearAlerts(s.id, m.In.Channel, m.Seq)
 	p := s.findPosition(m.In)
 	if p.canWriteBehind(m) {
 		return s.markReadBehind(t, m), nil

@@ -11,10 +11,22 @@ import (
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
-// markCommunityRead marks the channels of a community as read, at most protocol.MaxChannels.
 func (s *State) markCommunityRead(t turn.Turn, req protocol.MarkCommunityRead) (turn.Outcome, error) {
+	return s.readToChannelEnds(t, req.CommunityID, func([]protocol.ReadReceiptUpdated) any { return &protocol.None{} })
+}
+
+func (s *State) markChannelsRead(t turn.Turn, req protocol.MarkChannelsRead) (turn.Outcome, error) {
+	return s.readToChannelEnds(t, req.CommunityID, func(moved []protocol.ReadReceiptUpdated) any { return &moved })
+}
+
+// readToChannelEnds marks the channels of a community as read, at most protocol.MaxChannels.
+func (s *State) readToChannelEnds(
+	t turn.Turn, community protocol.CommunityID, reply func(moved []protocol.ReadReceiptUpdated) any,
+) (turn.Outcome, error) {
+	moved := []protocol.ReadReceiptUpdated{}
+	var ends []persistence.ReadProgress
 	return turn.AwaitResult(func(ctx context.Context) (events []protocol.Event, err error) {
-		ends, err := s.db.ChannelEnds(ctx, s.id, req.CommunityID, t.Now)
+		ends, err = s.db.ChannelEnds(ctx, s.id, community, t.Now)
 		if err != nil {
 			return nil, err
 		}
@@ -31,6 +43,9 @@ func (s *State) markCommunityRead(t turn.Turn, req protocol.MarkCommunityRead) (
 			return nil, err
 		}
 		for i, end := range ends {
+			if stored[i].Moved {
+				moved = append(moved, stored[i].Event(end))
+			}
 			if stored[i].MarkedNotifications == 0 { // see publishRead
 				events = append(events, s.toDevices(protocol.EventReadReceiptUpdated.With(stored[i].Event(end))))
 			}
@@ -38,6 +53,9 @@ func (s *State) markCommunityRead(t turn.Turn, req protocol.MarkCommunityRead) (
 		return events, nil
 	}, func(t turn.Turn, events []protocol.Event) (turn.Outcome, error) {
 		s.forgetReceipts(t.Now)
-		return turn.Outcome{Reply: &protocol.None{}, Events: events}, nil
+		for _, end := range ends {
+			s.phones.clearAlerts(s.id, end.In.Channel, end.Seq)
+		}
+		return turn.Outcome{Reply: reply(moved), Events: events}, nil
 	})
 }

@@ -46,6 +46,9 @@ type State struct {
 	receiptsVersion int        // rises with each call of forgetReceipts
 
 	receiptsForgottenAt protocol.Instant
+
+	phones         phones
+	alertedFriends map[protocol.UserID]protocol.Instant // when a friend request last alerted them; see alertRecipient
 }
 
 // socket is a registered connection.
@@ -66,6 +69,7 @@ func load(ctx context.Context, db *persistence.DB, id protocol.UserID, now proto
 		topicsVersion: int64(now), // starts at the time, so that it differs from the versions of earlier activations
 	}
 	s.user.ID = id
+	s.phones.alerts = rows.PushedAlerts
 	if rows.User != nil {
 		s.user = *rows.User
 	}

@@ -33,6 +33,7 @@ func New() *turn.Kind[State] {
 			return nil, err
 		}
 		s.node = env.Node
+		s.phones.env = env
 		s.nodes = func() []string { return env.Node.View().IDs() } // the ids of all nodes of the cluster
 		return s, nil
 	}
@@ -63,6 +64,8 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).reloadProfile, turn.Structural)
 	turn.OnMessage(k, (*State).cleanUp, turn.Structural)
 	turn.On(k, protocol.AppearanceUpdate, (*State).updateAppearance, turn.Structural)
+	turn.On(k, protocol.DictionaryAdd, (*State).addWord, turn.Structural)
+	turn.On(k, protocol.DictionaryRemove, (*State).removeWord, turn.Structural)
 
 	turn.On(k, protocol.FriendAsk, (*State).requestFriend, turn.Structural)
 	turn.On(k, protocol.FriendAccept, (*State).acceptFriend, turn.Structural, turn.RunsOnce) // a retry is not run again
@@ -104,6 +107,7 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).markRead)
 	turn.OnMessage(k, (*State).markUnread)
 	turn.On(k, protocol.ReceiptMarkCommunity, (*State).markCommunityRead)
+	turn.On(k, protocol.ReceiptMarkChannels, (*State).markChannelsRead)
 	turn.On(k, protocol.NotificationReadThread, (*State).markThreadNotificationsRead)
 	turn.On(k, protocol.NotificationRead, (*State).markNotificationRead)
 	turn.On(k, protocol.NotificationReadAll, (*State).markAllNotificationsRead)

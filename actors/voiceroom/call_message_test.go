@@ -37,6 +37,7 @@ func TestCallKeepsItsMessage(t *testing.T) {
 		}
 		w.askIn(room, &protocol.VoiceHint{User: alice, HasLeft: hangsUp, AskAtOnce: true})
 		w.wantEvent("dmVoiceUserLeft")
+		w.wantEvent("dmVoiceCallEnded")
 	}
 	for i, step := range []struct {
 		name            string

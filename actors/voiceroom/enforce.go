@@ -63,7 +63,7 @@ func (r *reconciliation) correct(ctx context.Context, user protocol.UserID) erro
 		return nil
 	}
 	defer func() { c.setAt = time.Now() }()
-	return r.room.cfg.Media.SetBlocked(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String(), user.String(), c.blocked)
+	return r.room.cfg.Media.SetBlocked(ctx, cmp.Or(r.room.node, r.host), r.room.id.String(), user.String(), c.blocked)
 }
 
 // confirms forgives only the failure of a media server, whose outage would otherwise stop all moderation.
@@ -118,7 +118,7 @@ func (r *reconciliation) removeExtras(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, enforceTimeout)
 	defer cancel()
 	for _, identity := range r.extras {
-		if err := r.room.cfg.Media.Remove(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String(), identity); err != nil {
+		if err := r.room.cfg.Media.Remove(ctx, cmp.Or(r.room.node, r.host), r.room.id.String(), identity); err != nil {
 			return err
 		}
 	}

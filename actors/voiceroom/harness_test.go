@@ -178,8 +178,10 @@ func (w *world) relay(ctx actor.Context) {
 	}
 }
 
-// Configured, IsUsable, Participants, Remove and SetBlocked implement voiceroom.Media.
+// Configured, IsUsable, HostFor, Participants, Remove and SetBlocked implement voiceroom.Media.
 func (w *world) Configured() bool { return true }
+
+func (w *world) HostFor(_ protocol.AnyID, thisNode string) string { return thisNode }
 
 func (w *world) IsUsable(string) bool {
 	w.mu.Lock()

@@ -37,8 +37,8 @@ func elapsed(now, then protocol.Instant) time.Duration {
 
 // reconciliation compares the users of a call with the participants of the media server. It runs outside the actor.
 type reconciliation struct {
-	room      State // a copy of the actor's state at the start; the method authorize updates room.timeouts, and announceCall room.callMessage
-	thisNode  string
+	room      State  // a copy of the actor's state at the start; authorize updates room.timeouts, and announceCall room.callMessage
+	host      string // takes the room if it has no node, or has lost it
 	startedAt protocol.Instant
 	listedAt  time.Time
 	toRemove  []protocol.UserID // users to disconnect, even if they have the right to stay
@@ -55,7 +55,7 @@ type reconciliation struct {
 	missingSince map[protocol.UserID]protocol.Instant // users whom the media server does not list but who are still shown
 	otherCalls   []persistence.OtherCall              // calls that newly joined users are still in, and must leave
 
-	assignedHere   bool // the room was assigned to the media server of this node
+	isReassigned   bool // the room was assigned to the media server of host
 	noParticipants bool // the media server lists nobody or does not answer, so users with claims are in the call
 
 	outage     error             // the media server did not answer
@@ -73,7 +73,8 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 }
 
 func (s *State) reconcileThen(t turn.Turn, finish func(turn.Turn, *reconciliation) turn.Outcome, toRemove ...protocol.UserID) turn.Outcome {
-	if s.place.IsZero() && s.node == "" || !s.cfg.Media.Configured() { // there can be no call
+	// A room with a node is reconciled even without media servers: its call may date from before a restart, and must end.
+	if s.node == "" && (s.place.IsZero() || !s.cfg.Media.Configured()) { // there can be no call
 		return turn.Outcome{}
 	}
 	s.toRemove = append(s.toRemove, toRemove...)
@@ -98,7 +99,7 @@ func (s *State) newReconciliation(t turn.Turn) *reconciliation {
 		s.corrections = &sync.Map{}
 	}
 	s.checks++
-	return &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now}
+	return &reconciliation{room: s.snapshot(), host: s.cfg.Media.HostFor(s.id, t.Node), startedAt: t.Now}
 }
 
 // snapshot returns a copy of the state that is safe to read while the actor changes its state.
@@ -128,11 +129,11 @@ func (r *reconciliation) run(ctx context.Context) error {
 	}
 	// After a call, the room has no node. But with an old token, a user can still join it on an external media server.
 	unassigned := r.outage == nil && r.room.node == "" && len(participants) > 0
-	if nodeLeft || unassigned { // assign the room to this node; an external media server stays the same
-		if err := r.room.db.SetVoiceRoomNode(ctx, r.room.id, r.thisNode); err != nil {
+	if nodeLeft || unassigned { // assign the room to r.host; an external media server stays the same
+		if err := r.room.db.SetVoiceRoomNode(ctx, r.room.id, r.host); err != nil {
 			return err
 		}
-		r.assignedHere = true
+		r.isReassigned = true
 	}
 	listedUsers := r.identify(participants)
 	if err := r.authorize(ctx, listedUsers); err != nil {
@@ -156,12 +157,12 @@ func (r *reconciliation) run(ctx context.Context) error {
 	return nil
 }
 
-// participants lists the people in the room. It asks the media server of the room's node, or of this node if there is none.
+// participants lists the people in the room. It asks the media server of the room's node, or of r.host if there is none.
 func (r *reconciliation) participants(ctx context.Context) ([]protocol.VoiceParticipant, error) {
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	r.listedAt = time.Now()
-	return r.room.cfg.Media.Participants(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String())
+	return r.room.cfg.Media.Participants(ctx, cmp.Or(r.room.node, r.host), r.room.id.String())
 }
 
 // identify returns the users among the participants, and sets r.listed.
@@ -255,7 +256,7 @@ func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stay
 	if stays {
 		err = r.correct(ctx, user)
 	} else {
-		err = r.room.cfg.Media.Remove(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String(), user.String())
+		err = r.room.cfg.Media.Remove(ctx, cmp.Or(r.room.node, r.host), r.room.id.String(), user.String())
 	}
 	if err != nil {
 		return fmt.Errorf("remove, mute or unmute participant %s: %w", user, err)

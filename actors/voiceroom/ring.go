@@ -7,7 +7,10 @@ import (
 )
 
 // noteResponse ends the ring for a user who has joined or declined.
-func (s *State) noteResponse(user protocol.UserID) {
+func (s *State) noteResponse(user protocol.UserID, reason string) {
+	if !s.place.Group.IsZero() {
+		s.cfg.OnRingStopped(protocol.RingStop{Group: s.place.Group, User: user, Reason: reason})
+	}
 	if s.ring != nil && !slices.Contains(s.ring.Responded, user) {
 		s.ring.Responded = append(s.ring.Responded, user)
 	}

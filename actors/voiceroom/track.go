@@ -64,7 +64,7 @@ func (s *State) checkTracks(t turn.Turn, _ *trackTimer) (turn.Outcome, error) {
 	if !s.tracks.isBusy {
 		return turn.Outcome{}, nil
 	}
-	r := &reconciliation{room: s.snapshot(), thisNode: t.Node}
+	r := &reconciliation{room: s.snapshot(), host: s.cfg.Media.HostFor(s.id, t.Node)}
 	return turn.Await(func(ctx context.Context) error {
 		participants, _ := r.participants(ctx) // after a failure, the next reconciliation requests another check
 		r.identify(participants)

@@ -61,8 +61,8 @@ func indexOf(users []protocol.VoiceUser, id protocol.UserID) int {
 
 // applyResult copies the result of a reconciliation to the state, except for the users, which it returns for publishing.
 func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.VoiceUser {
-	if completed.assignedHere { // the room is now on the media server of this node
-		s.node, s.lastOutage = completed.thisNode, t.Now // counts as an outage: participants need time to reconnect
+	if completed.isReassigned {
+		s.node, s.lastOutage = completed.host, t.Now // counts as an outage: participants need time to reconnect
 	}
 	s.connections, s.missingSince, s.timeouts = completed.connections, completed.missingSince, completed.room.timeouts
 	s.callMessage = completed.room.callMessage
@@ -120,21 +120,24 @@ func (s *State) publish(t turn.Turn, users []protocol.VoiceUser) turn.Outcome {
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindReplay, ID: u.ID.String(), Msg: &protocol.UserLeftCall{Channel: protocol.ChannelID(s.id)}})
 		}
 	}
+	if hasEnded := !isChannel && len(before) > 0 && len(users) == 0; hasEnded {
+		add(protocol.SemaphoreCallEnded.With(protocol.CallRef{GroupID: s.place.Group}))
+		s.cfg.OnRingStopped(protocol.RingStop{Group: s.place.Group, Reason: protocol.RingEnded})
+	}
 	for i, u := range users {
 		if old := indexOf(before, u.ID); old < 0 {
 			_, hasHungUp := s.hiddenOnce[u.ID] // and is still connected, as on a slow device
 			if rings := !isChannel && len(before) == 0 && i == 0 && !hasHungUp; rings {
-				call := s.callStartedBy(u)
+				call := s.callStartedBy(u, t.Now)
 				add(protocol.EventDMVoiceCallStarted.With(call))
 				s.cfg.OnCallStarted(call)
 				s.ring = &protocol.VoiceRing{Since: t.Now, Responded: []protocol.UserID{u.ID}}
 			} else {
-				s.noteResponse(u.ID)
+				s.noteResponse(u.ID, protocol.RingAnswered)
 				add(s.joinedEvent(u))
 			}
-		} else if isChannel && withoutProfile(before[old]) != withoutProfile(u) {
-			// Clients have no such event for group calls.
-			add(protocol.EventVoiceChannelUserUpdated.With(protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u}))
+		} else if withoutProfile(before[old]) != withoutProfile(u) {
+			add(s.updatedEvent(u))
 		}
 	}
 	return out
@@ -161,8 +164,8 @@ func (s *State) topics(before []protocol.VoiceUser) []protocol.Topic {
 	return topics
 }
 
-func (s *State) callStartedBy(u protocol.VoiceUser) protocol.CallStarted {
-	return protocol.CallStarted{GroupID: s.place.Group, StartedBy: u.ID, Starter: protocol.Starter{
+func (s *State) callStartedBy(u protocol.VoiceUser, at protocol.Instant) protocol.CallStarted {
+	return protocol.CallStarted{GroupID: s.place.Group, StartedBy: u.ID, StartedAt: int64(at), Starter: protocol.Starter{
 		ID: u.ID, Username: u.Username, DisplayName: u.DisplayName, AvatarID: u.AvatarID,
 	}}
 }
@@ -172,6 +175,13 @@ func (s *State) joinedEvent(u protocol.VoiceUser) protocol.Event {
 		return protocol.EventVoiceChannelUserJoined.With(protocol.VoiceJoined{ChannelID: s.place.Channel, User: u})
 	}
 	return protocol.EventDMVoiceUserJoined.With(protocol.CallJoined{GroupID: s.place.Group, User: u})
+}
+
+func (s *State) updatedEvent(u protocol.VoiceUser) protocol.Event {
+	if s.place.Group.IsZero() {
+		return protocol.EventVoiceChannelUserUpdated.With(protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u})
+	}
+	return protocol.SemaphoreCallUserUpdated.With(protocol.CallLeft{GroupID: s.place.Group, UserID: u.ID, User: u})
 }
 
 func (s *State) leftEvent(u protocol.VoiceUser) protocol.Event {

@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// assignNode ensures that s.node names a node with a usable media server. If it does not yet, this node takes the room.
+// assignNode ensures that s.node names a node with a usable media server. If it does not yet, Media.HostFor chooses one.
 // prepare runs first, on another goroutine, and can fail the request. buildReply runs last and returns the reply.
 func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, buildReply func(turn.Turn) (any, error)) (turn.Outcome, error) {
 	if s.place.IsZero() { // the room belongs to no channel or group
@@ -15,17 +15,18 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, bui
 	}
 	s.emptySince = 0 // 0: the room does not count as empty, because somebody is about to join
 	keepsNode := s.node != "" && s.cfg.Media.IsUsable(s.node)
+	host := s.cfg.Media.HostFor(s.id, t.Node)
 	return turn.Await(func(ctx context.Context) error {
 		if err := prepare(ctx); err != nil || keepsNode {
 			return err
 		}
-		return s.db.SetVoiceRoomNode(ctx, s.id, t.Node)
+		return s.db.SetVoiceRoomNode(ctx, s.id, host)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		if !keepsNode {
 			if s.node != "" { // as after an outage, the participants of the previous media server have to reconnect
 				s.lastOutage = t.Now
 			}
-			s.node = t.Node
+			s.node = host
 		}
 		nextReconciliation := s.schedule(t.Now, s.cfg.ReconcileInterval)
 		reply, err := buildReply(t)
@@ -92,7 +93,7 @@ func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, e
 // changed (AskAtOnce). Otherwise it schedules one, unless clients already see the user in the call: then it checks the tracks.
 func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome, error) {
 	if hint.HasDeclined {
-		s.noteResponse(hint.User)
+		s.noteResponse(hint.User, protocol.RingDeclined)
 		return turn.Outcome{}, nil
 	}
 	sid, connected := s.connections[hint.User] // sid is "" if the user has no connection

@@ -20,6 +20,8 @@ type Media interface {
 	Configured() bool
 	// IsUsable reports whether a node is in the cluster and its media server can be used.
 	IsUsable(node string) bool
+	// HostFor returns the node that takes a room without a usable media server: thisNode, unless only others have one.
+	HostFor(room protocol.AnyID, thisNode string) string
 	// Participants lists the participants of a room, without programs that record it. The list is empty if the room does
 	// not exist. If the node is not usable (see IsUsable), the error is ErrNodeLost itself: the actor compares it with ==.
 	Participants(ctx context.Context, node, room string) ([]protocol.VoiceParticipant, error)
@@ -46,6 +48,8 @@ type Config struct {
 
 	// OnCallStarted is called when a call in a direct message group starts to ring. It must not block.
 	OnCallStarted func(protocol.CallStarted)
+	// OnRingStopped is called when a user joins or declines such a call, and when it ends. It must not block.
+	OnRingStopped func(protocol.RingStop)
 
 	ReconcileInterval time.Duration // between reconciliations while somebody is in the call; default DefaultReconcileInterval
 	OutageTolerance   time.Duration // how long users are shown while the media server does not answer; default 20 s
@@ -60,6 +64,9 @@ func (c *Config) setDefaults() {
 	c.Calls = cmp.Or(c.Calls, &Calls{})
 	if c.OnCallStarted == nil {
 		c.OnCallStarted = func(protocol.CallStarted) {}
+	}
+	if c.OnRingStopped == nil {
+		c.OnRingStopped = func(protocol.RingStop) {}
 	}
 	c.ReconcileInterval = cmp.Or(c.ReconcileInterval, DefaultReconcileInterval)
 	c.OutageTolerance = cmp.Or(c.OutageTolerance, 20*time.Second)

@@ -103,13 +103,13 @@ func privateMiB(pid int) float64 {
 	return float64(all-ofFiles) / (1 << 20)
 }
 
-// mediaServerPID returns the process id of the server's child "rookery sfu".
+// mediaServerPID returns the process id of the server's child rookery-media.
 func (s *server) mediaServerPID() int {
 	for pid, p := range processes() {
 		if p.parent != s.cmd.Process.Pid {
 			continue
 		}
-		if args, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid)); strings.HasSuffix(string(args), "\x00sfu\x00") {
+		if args, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid)); strings.HasSuffix(string(args), "rookery-media\x00") {
 			return pid
 		}
 	}

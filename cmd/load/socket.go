@@ -71,6 +71,7 @@ type Options struct {
 	// ReadBuffer is the size of the kernel's receive buffer in bytes; 0: the system's default.
 	ReadBuffer int
 	TLS        *tls.Config // nil: no TLS
+	Protocol   int         // 2 for the current clients of Semaphore Chat; 0: the client names none
 }
 
 // Dial connects to the server at addr (host:port). If the server refuses the token, the error contains its message.
@@ -101,7 +102,7 @@ func Dial(ctx context.Context, addr string, options Options) (*Socket, error) {
 	if s.in == nil { // d.Dial returns a reader only if the server has already sent frames
 		s.in = bufio.NewReaderSize(conn, 2048 /* bytes */)
 	}
-	if err := s.handshake(options.Token, options.Resume); err != nil {
+	if err := s.handshake(options.Token, options.Protocol, options.Resume); err != nil {
 		_ = conn.Close()
 		return nil, err
 	}
@@ -111,7 +112,7 @@ func Dial(ctx context.Context, addr string, options Options) (*Socket, error) {
 
 // handshake waits for the server's open packet, sends the token, and waits until the server accepts or refuses it. If
 // resume has a PID, it also asks the server to continue that session. The server may start a new one instead.
-func (s *Socket) handshake(token string, resume Session) error {
+func (s *Socket) handshake(token string, protocol int, resume Session) error {
 	if err := s.conn.SetDeadline(time.Now().Add(30 * time.Second)); err != nil {
 		return err
 	}
@@ -119,7 +120,10 @@ func (s *Socket) handshake(token string, resume Session) error {
 	if err != nil || !bytes.HasPrefix(open, []byte(packetOpen)) {
 		return fmt.Errorf("the server did not open the connection: %q %w", open, cmp.Or(err, errUnexpected))
 	}
-	fields := map[string]string{"token": "Bearer " + token}
+	fields := map[string]any{"token": "Bearer " + token}
+	if protocol != 0 {
+		fields["protocol"] = protocol
+	}
 	if resume.PID != "" {
 		fields["pid"], fields["offset"] = resume.PID, resume.Offset
 	}

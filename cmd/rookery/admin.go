@@ -14,7 +14,6 @@ import (
 
 	"github.com/urfave/cli/v3"
 
-	"github.com/rookery-chat/rookery/actors/media/sfu"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -34,6 +33,11 @@ func completeAdminCommand(command cli.Command, action admin.Action) *cli.Command
 		parsed.Root().Writer = admin.EscapingWriter{Writer: parsed.Root().Writer} // these commands print users' text
 		host := &admin.Host{Settings: c.adminSettings(), Start: startTemporaryServer}
 		host.Settings.Certificates = c.nextCertificates()
+		if command.Name == "doctor" { // other commands don't wait for a trial run
+			if _, err := c.mediaCommand(ctx); err != nil {
+				host.Settings.MissingMediaServer = err.Error()
+			}
+		}
 		return action(ctx, host, parsed)
 	}
 	const onlyFlagInHelp = "data" // the other settings work too, but the help does not list them
@@ -69,6 +73,7 @@ func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, er
 	state.Settings = s.cfg.adminSettings()
 	state.Settings.DatabaseURL = s.db.Pool().Config().ConnString() // cfg has no URL for the embedded Postgres
 	state.Settings.ShortSecrets = s.cfg.shortSecrets(s.keys.current.Load())
+	state.Settings.MissingMediaServer = s.mediaRemedy // the file may have come or gone since the start
 	if s.certificates != nil {
 		state.Settings.Certificates = s.certificates()
 	}
@@ -155,12 +160,13 @@ func (c *config) adminSettings() admin.Settings {
 		Join:     c.seeds(), // the addresses of --join
 		Keys:     c.keySources(),
 		SMTP:     c.emailConfig(),
-		HasVoice: c.livekitURL != "" || (c.voice == "on" && sfu.Embedded),
+		HasVoice: c.livekitURL != "" || c.voice == "on",
 		// The keys for web push notifications.
 		Push: persistence.VAPID{PublicKey: c.vapidPublic, PrivateKey: c.vapidPrivate, Subject: c.vapidSubject},
 	}
 	s.Blobs.Dir = absolutePath(s.Blobs.Dir)
 	s.ShortSecrets = c.shortSecrets(&secrets{})
+	s.HasEmbeddedPostgres = c.databaseURL == ""
 	s.BackupTo = c.operatorsDestination()
 	ports := []admin.Port{
 		{Setting: "--listen", Network: "tcp", Address: c.listen},

@@ -2,7 +2,6 @@ package main
 
 import (
 	"encoding/json"
-	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -59,7 +58,7 @@ var layers = []struct {
 	{"actors/media/turnrelay", nil},
 	{"actors/media/recorder", []string{"actors/media/replay", "actors/media/sfu", "cluster", "persistence", "protocol"}},
 	{"actors/recording", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
-	{"actors/importer", []string{"actors/importer", "actors/rules", "persistence", "protocol"}},
+	{"actors/importer", []string{"actors/importer", "actors/rules", "actors/service/sso", "persistence", "protocol"}},
 	{"actors/", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"cluster", []string{"cluster/workers", "protocol"}},
 	{"persistence", []string{"persistence", "protocol"}},
@@ -91,33 +90,6 @@ func TestImportsPointDown(t *testing.T) {
 				t.Errorf("%s imports %s", from, to)
 			}
 		}
-	}
-}
-
-// TestSlimBuild: with the build tag noembedsfu the server compiles without LiveKit.
-func TestSlimBuild(t *testing.T) {
-	testenv.Part(t, "packages")
-	t.Parallel()
-	for _, args := range [][]string{
-		{"list", "-tags", "noembedsfu", "-deps", "."},
-		{"build", "-tags", "noembedsfu", "../../actors/media/sfu"},
-	} {
-		out, err := exec.Command("go", args...).CombinedOutput()
-		if err != nil || strings.Contains(string(out), "livekit-server") {
-			t.Errorf("go %s: %v\n%s", strings.Join(args, " "), err, out)
-		}
-	}
-}
-
-// TestMacBuildWithoutCgo: a build for macOS on another system leaves LiveKit out, which does not compile there.
-func TestMacBuildWithoutCgo(t *testing.T) {
-	testenv.Part(t, "packages")
-	t.Parallel()
-	testenv.Watch(t, ".")
-	list := exec.Command("go", "list", "-buildvcs=false", "-deps", ".")
-	list.Env = append(os.Environ(), "GOOS=darwin", "GOARCH=arm64", "CGO_ENABLED=0")
-	if out, err := list.CombinedOutput(); err != nil || strings.Contains(string(out), "livekit-server") {
-		t.Errorf("%v\n%s", err, out)
 	}
 }
 

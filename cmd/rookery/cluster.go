@@ -20,6 +20,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/recording"
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/service/activity"
+	"github.com/rookery-chat/rookery/actors/service/push"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/actors/user"
 	"github.com/rookery-chat/rookery/actors/voiceroom"
@@ -37,7 +38,8 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 	// env holds what all actors on this node share. After storing messages, actors wake the notice service.
 	env := &turn.Env{
 		DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity,
-		FetchPreviews: s.fetchPreviews, PushReport: s.pushReport,
+		FetchPreviews: s.fetchPreviews, PushReport: oncePushing(s, (*push.Sender).Report),
+		PushFriendship: oncePushing(s, (*push.Sender).Friendship), ClearAlerts: oncePushing(s, (*push.Sender).ClearAlerts),
 	}
 	var referee cluster.Referee
 	if s.cfg.clusterListen != "" {
@@ -46,6 +48,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 	s.node, err = cluster.Start(ctx, cluster.Config{
 		Log:       s.log,
 		Name:      s.cfg.displayName(),
+		Labels:    s.mediaLabels(),
 		Listen:    s.cfg.clusterListen,
 		Advertise: s.cfg.clusterAdvertise,
 		Join:      s.cfg.seeds(),
@@ -60,7 +63,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 			instance.New().Cluster(env),
 			voiceroom.New(voiceroom.Config{
 				Media: s.media, ReconcileInterval: s.cfg.voiceReconcile, Log: s.log, Calls: &s.monitor.calls,
-				OnCallStarted: s.ringByPush,
+				OnCallStarted: oncePushing(s, (*push.Sender).Ring), OnRingStopped: oncePushing(s, (*push.Sender).StopRing),
 			}).Cluster(env),
 			recording.New(recording.Config{
 				Recorders: s.recorder, MaxPerCommunity: s.cfg.recordingsPerCommunity, Log: s.log,

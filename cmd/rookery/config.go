@@ -134,7 +134,7 @@ func (c *config) define(s *settings.Set) {
 	s.Group("Data")
 	s.Text(&c.data, "data", "ROOKERY_DATA", "./data", "`directory` for the embedded Postgres, uploads, backups and generated secrets")
 	s.Secret(&c.databaseURL, "database-url", "DATABASE_URL",
-		"`URL` of your own Postgres, version 14 or newer (default: embedded Postgres)")
+		"`URL` of your own Postgres, version 15 or newer (default: embedded Postgres)")
 	s.Secret(&c.replicaURL, "database-replica-url", "ROOKERY_DATABASE_REPLICA_URL",
 		"`URL` of up to 8 streaming replicas of --database-url, with comma-separated hosts, for searches and exports "+
 			"(default: none)")

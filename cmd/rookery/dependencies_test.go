@@ -13,7 +13,7 @@ import (
 )
 
 // TestUnusedLibrariesStayOut: a release links no service mesh client, which Google's storage client brings by default, and
-// none of the large libraries that only tests and tools need.
+// none of the large libraries that only tests, tools and the media server need.
 func TestUnusedLibrariesStayOut(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
@@ -30,11 +30,23 @@ func TestUnusedLibrariesStayOut(t *testing.T) {
 	}
 	for _, library := range []string{
 		"google.golang.org/grpc/xds", "github.com/envoyproxy/", "github.com/cncf/xds", "github.com/spiffe/",
-		"github.com/chromedp/", "github.com/evanw/esbuild", "pgregory.net/rapid",
+		"github.com/chromedp/", "github.com/evanw/esbuild", "pgregory.net/rapid", "github.com/livekit/livekit-server",
 	} {
 		if strings.Contains(string(out), "\n"+library) {
 			t.Errorf("the server links %s", library)
 		}
+	}
+}
+
+// TestGoInstallAcceptsTheModule: "go install PACKAGE@VERSION" refuses a module with these directives.
+func TestGoInstallAcceptsTheModule(t *testing.T) {
+	t.Parallel()
+	file, err := os.ReadFile("../../go.mod")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if directive := regexp.MustCompile(`(?m)^(replace|exclude)\b.*`).Find(file); directive != nil {
+		t.Errorf("go.mod has %s", directive)
 	}
 }
 

@@ -9,8 +9,8 @@
 //     Nodes find each other by gossip, and exchange the messages of actors by remoting. Gossip and remoting each have a port.
 //   - Redis is optional: with it, all nodes count rate limits together.
 //   - The media server is LiveKit, which carries voice and video. Unless --livekit-url names one, serve starts it as a
-//     child process (rookery sfu), provided that this build contains LiveKit (sfu.Embedded). The HTTP server forwards
-//     signalling, the messages with which clients set up calls, to that child process.
+//     child process (cmd/rookery-media). The HTTP server forwards signalling, the messages with which clients set up
+//     calls, to that child process.
 //   - The recorder records screen shares for replays, from which users cut clips. LiveKit Egress, a separate program,
 //     can record them instead.
 //   - The embedded Postgres is the one that serve starts in the data directory, unless --database-url names another.

@@ -76,7 +76,6 @@ func commands() []*cli.Command {
 		importCommand(),
 		botCommand(),
 		loadTestCommand(),
-		{Name: "sfu", Usage: "run the media server that serve starts as a child process", Hidden: true, Action: serveMedia},
 		{Name: "version", Usage: "print the version and the database schema", Action: printVersion},
 	}
 	list = append(list, adminCommands()...)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/push"
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 // openPush creates the sender of web push. It needs VAPID keys (RFC 8292), which identify this instance to push services.
@@ -38,16 +37,17 @@ func (s *server) openPush(ctx context.Context) error {
 	return err
 }
 
-// ringByPush sends the push notifications for a call in a direct message group. Voice room actors call it.
-func (s *server) ringByPush(call protocol.CallStarted) {
-	if s.noticeService.Load() != nil { // actors run before s.push is set; the notice service starts after that
-		s.push.Ring(call)
+// oncePushing returns a method of s.push for actors. It does nothing while the server starts.
+func oncePushing[T any](s *server, send func(*push.Sender, T)) func(T) {
+	return func(about T) {
+		if s.noticeService.Load() != nil { // actors run before s.push is set; the notice service starts after that
+			send(s.push, about)
+		}
 	}
 }
 
-// pushReport is ringByPush for a new report or alert.
-func (s *server) pushReport(a persistence.ReportAudience) {
-	if s.noticeService.Load() != nil {
-		s.push.Report(a)
-	}
+// pushNotificationEvents sends the pushes that follow from events about notifications.
+func (s *server) pushNotificationEvents(events []persistence.NotificationEvent) {
+	s.push.Decisions(events)
+	s.push.ClearRead(events)
 }

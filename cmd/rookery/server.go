@@ -68,6 +68,8 @@ type server struct {
 	backups       *backup.Scheduler
 	storage       storageCheck        // whether all nodes have the same files
 	media         *media.Servers      // voice and video
+	mediaCommand  []string            // nil: this node has no built-in media server
+	mediaRemedy   string              // how to get one; empty: it has one, or wants none
 	recorder      *recorder.Recorder  // records screen shares
 	node          *cluster.Node       // runs actors
 	authenticator *auth.Authenticator // checks passwords and tokens
@@ -131,6 +133,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	}
 	s.storage.survey.Store(&protocol.StorageSurvey{})
 	s.surveyStorage(ctx) // before other nodes can ask for the result
+	s.findMediaServer(ctx)
 	s.media = media.New(media.Config{DB: db, Log: log, PublicURL: cfg.publicURL})
 	s.recorder = s.newRecorder()
 	if err := s.joinCluster(ctx, keys); err != nil { // also makes the authenticator and the relay
@@ -142,11 +145,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := s.openPush(ctx); err != nil {
 		return nil, err
 	}
-	mediaServerConfig, err := s.mediaConfig(keys, addr)
-	if err != nil {
-		return nil, err
-	}
-	if err := s.media.Start(mediaServerConfig); err != nil {
+	if err := s.media.Start(s.mediaConfig(keys, addr)); err != nil {
 		return nil, err
 	}
 	if err := s.recorder.Recover(ctx); err != nil { // opens the recordings of the previous process
@@ -220,7 +219,7 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	s.noticeService.Store(notice.Start(notice.Config{Node: s.node, DB: s.db, Log: s.log, OnEvents: s.push.Decisions}))
+	s.noticeService.Store(notice.Start(notice.Config{Node: s.node, DB: s.db, Log: s.log, OnEvents: s.pushNotificationEvents}))
 	return s.followEmailSettings(ctx)
 }
 

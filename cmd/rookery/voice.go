@@ -2,17 +2,13 @@ package main
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
 	"net"
 	"net/url"
-	"os"
 	"regexp"
 	"strconv"
 	"time"
-
-	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/actors/media/botvoice"
 	"github.com/rookery-chat/rookery/actors/media/sfu"
@@ -39,7 +35,8 @@ func (c *config) defineVoice(s *settings.Set) {
 	s.OnOff(&c.voice, "voice", "ROOKERY_VOICE", "on",
 		"`on or off`: run the built-in media server for voice, unless --livekit-url is set")
 	s.Text(&c.livekitURL, "livekit-url", "LIVEKIT_URL", "",
-		"`URL` of your own LiveKit server, 1.7 or newer, as browsers reach it (default: built-in media server)")
+		"`URL` of your own LiveKit server, as browsers reach it; 1.7 works, 1.14 has important security fixes "+
+			"(default: built-in media server)")
 	s.Text(&c.livekitInternalURL, "livekit-internal-url", "LIVEKIT_INTERNAL_URL", "",
 		"`URL` at which this server reaches the LiveKit server (default: --livekit-url)")
 	s.Text(&c.livekitKey, "livekit-api-key", "LIVEKIT_API_KEY", "",
@@ -100,7 +97,7 @@ func (c *config) externalMedia() sfu.Config {
 
 // mediaConfig describes the external media server, or the one that this process starts. addr is where this server
 // listens for clients. The media server also connects to addr, to report participants who join or leave.
-func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
+func (s *server) mediaConfig(keys *secrets, addr net.Addr) sfu.Config {
 	media := s.cfg.externalMedia()
 	ownURL := clientURL(addr) // how programs on this machine reach this server
 	media.Log = s.log
@@ -108,7 +105,7 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	s.cfg.applyMediaPaths(&media) // bots need the address with any media server
 
 	if media.URL != "" { // an external media server
-		return media, nil
+		return media
 	}
 	media.Node = s.node.ID
 	if s.node.IsClustered() {
@@ -117,20 +114,13 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	if host, _, err := net.SplitHostPort(s.node.GossipAddr()); err == nil { // a single server has no gossip address
 		media.SignalAddress = net.ParseIP(host) // other nodes forward the signalling of their clients to this address
 	}
-	if s.cfg.voice != "on" { // media.Command stays empty, so this node has no media server
-		return media, nil
-	}
-	if !sfu.Embedded {
-		s.log.Warn("there are no calls, because this build has no media server: set --livekit-url to use another one")
-		return media, nil
-	}
-	executable, err := os.Executable()
-	if err != nil {
-		return media, fmt.Errorf("find this executable: %w", err)
-	}
-	media.Command = []string{executable, "sfu"}
-	if media.Key == "" || media.Secret == "" {
+	media.Command, media.Bundle = s.mediaCommand, mediaBundle
+	usesMediaServers := media.Command != nil || s.node.IsClustered() // those of other nodes have the same credentials
+	if usesMediaServers && (media.Key == "" || media.Secret == "") {
 		media.Key, media.Secret = mediaKeyName, keys.Voice // keys.Voice is this server's own secret for its media server
+	}
+	if media.Command == nil {
+		return media
 	}
 	if media.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // --trust-proxy suggests clients on other machines
 		s.log.Warn("calls work only for browsers on this machine: set --media-address to its public address", "address",
@@ -140,7 +130,7 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 		s.log.Warn("calls work only in the local network: set --media-address to the public address", "address",
 			media.MediaAddress.String())
 	}
-	return media, nil
+	return media
 }
 
 // applyMediaPaths sets the addresses and ports at which browsers reach the built-in media server.
@@ -205,12 +195,4 @@ func firstAddress(addrs []net.Addr) net.IP {
 		}
 	}
 	return net.IPv4(127, 0, 0, 1)
-}
-
-// serveMedia implements "rookery sfu", the media server that serve starts as a child process.
-func serveMedia(_ context.Context, command *cli.Command) error {
-	if command.Args().Present() {
-		return errors.New("sfu takes no arguments: serve starts it and writes its configuration to its standard input")
-	}
-	return sfu.Serve(os.Stdin)
 }

@@ -3,10 +3,12 @@ FROM --platform=$BUILDPLATFORM docker.io/library/golang:1.27 AS build
 ARG TARGETARCH
 WORKDIR /src
 COPY go.mod go.sum ./
-RUN go mod download
+COPY cmd/rookery-media/go.mod cmd/rookery-media/go.sum cmd/rookery-media/
+RUN go mod download && go -C cmd/rookery-media mod download
 COPY . .
-RUN CGO_ENABLED=0 GOARCH=$TARGETARCH GOFLAGS=$(grep ^- deploy/package/goflags) \
-    go build -ldflags "-s -w" -o /rookery ./cmd/rookery
+RUN export CGO_ENABLED=0 GOARCH=$TARGETARCH GOFLAGS="$(grep ^- deploy/package/goflags)" \
+ && go build -ldflags "-s -w" -o /rookery ./cmd/rookery \
+ && go -C cmd/rookery-media build -ldflags "-s -w" -o /rookery-media
 
 FROM docker.io/library/debian:trixie-slim
 # Optional packages. ffmpeg makes the previews of videos and HEIC photos, and is larger than everything else combined.
@@ -20,7 +22,7 @@ RUN mkdir /etc/postgresql-common \
  && rm -rf /var/lib/apt/lists/* /usr/lib/*-linux-gnu/libLLVM* /usr/lib/*-linux-gnu/libz3* /usr/lib/postgresql/*/lib/bitcode \
  && useradd --system --uid 10001 --home-dir /data --shell /usr/sbin/nologin rookery \
  && install --directory --owner=rookery --mode=0750 /data
-COPY --from=build /rookery /usr/bin/rookery
+COPY --from=build /rookery /rookery-media /usr/bin/
 COPY --from=build /src/httpapi/license/notices.txt /usr/share/doc/rookery/
 USER 10001
 ENV ROOKERY_DATA=/data ROOKERY_LISTEN=0.0.0.0:3000

@@ -11,12 +11,12 @@ race_packages=$(echo ./cluster/... ./persistence/{writebehind,jobs} ./httpapi/ra
 	./actors/{connection,gateway,socket,relay,turn,auth,dispatch,voiceroom,service,service/{job,notice,push,activity}})
 race_flow='^Test(Clients|Conversations|Native|DirectMessages|Notifications|FileUploads|GatewayMessageEvents|VoicePresence)$'
 
-# go_test PACKAGES FLAG... prints JSON. If $selected has lines of listpart, it runs only those tests. Analysis is left to make check.
+# go_test PACKAGES FLAG... prints JSON. If $selected has lines of listpart, it runs only those tests.
 go_test() {
 	[ -n "$1" ] || return 0
 	local only=''
 	[ -z "${selected:-}" ] || only="-run ^($(grep -F "$(printf ' %s \n' $1)" <<<"$selected" | cut -d' ' -f3 | paste -sd'|' -))\$"
-	go test -json -count=1 -vet=off -timeout "$([ -z "${ROOKERY_TEST_SOAK:-}" ] && echo 40m || echo 4h)" $only "${@:2}" $1
+	go test -json -count=1 -timeout "$([ -z "${ROOKERY_TEST_SOAK:-}" ] && echo 40m || echo 4h)" $only "${@:2}" $1
 }
 
 # rounds PACKAGES FLAG... runs servers and browsers last: they have deadlines, so they don't share the machine.
@@ -31,8 +31,7 @@ export -f go_test rounds
 
 # run_tests PACKAGES FLAG... compiles first, because a compiler beside the tests would make them time out.
 run_tests() {
-	echo "Compiling the tests"
-	go list -deps -test -export $1 >/dev/null || return
+	deploy/dev/compile.sh 'the tests' . -test $1 || return
 	deploy/dev/report.sh "$results" bash -c 'rounds "$@"' rounds "$@"
 }
 
@@ -62,7 +61,7 @@ run() (
 	[ ! -w /proc/$BASHPID/timerslack_ns ] || echo 1000000 >/proc/$BASHPID/timerslack_ns
 	export ROOKERY_TEST_BINARY=$PWD/bin/rookery GOGC=400
 	case $1 in
-	quick) run_tests "$(go list ./...)" ;;
+	quick) go -C cmd/rookery-media test ./... && run_tests "$(go list ./...)" ;;
 	race | repeat) "run_$1" ;;
 	*)
 		case $1 in

@@ -48,6 +48,7 @@ func TestInContainer(t *testing.T) {
 	if err != nil || len(messages) == 0 || messages[0].Text() != "kept" {
 		t.Errorf("messages after the upgrade: %v, %v", messages, err)
 	}
+	checkVoice(t, api)
 	if testenv.IsSoak() {
 		checkMigrated(t)
 	}

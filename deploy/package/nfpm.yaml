@@ -1,4 +1,4 @@
-# The Debian package. pack.sh sets the variables.
+# The Debian package. pack-deb.sh sets the variables.
 name: rookery
 arch: ${ARCHITECTURE}
 platform: linux
@@ -16,8 +16,12 @@ description: |
 depends: [adduser, ca-certificates, postgresql]
 recommends: [ffmpeg]
 contents:
-  - src: ${STAGING}/rookery
+  - src: ${SERVER}
     dst: /usr/bin/rookery
+    expand: true
+    file_info: {mode: 0755}
+  - src: ${MEDIA_SERVER}
+    dst: /usr/bin/rookery-media
     expand: true
     file_info: {mode: 0755}
   - src: deploy/systemd/rookery.service

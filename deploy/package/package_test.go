@@ -80,7 +80,7 @@ func buildNext(t *testing.T, folder string) string {
 
 func pack(t *testing.T, binary, version, folder string) {
 	t.Helper()
-	run(t, "env", "COMPRESSION_LEVEL=1", "./pack.sh", binary, version, "linux/"+runtime.GOARCH, folder)
+	run(t, "env", "COMPRESSION_LEVEL=1", "./pack-deb.sh", binary, testenv.MediaServer(t), version, runtime.GOARCH, folder)
 }
 
 // boot prepares the container. It has no network but its own 127.0.0.1, so the target that waits for one is masked. The policy

@@ -22,7 +22,7 @@ func TestTarball(t *testing.T) {
 	}
 	testenv.Program(t, "realpath")
 	folder := t.TempDir()
-	run(t, "./pack.sh", "/bin/true", "1.0.0", "darwin/arm64", folder) // this platform has no package, which takes long
+	run(t, "./pack.sh", "/bin/true", "1.0.0", "darwin/arm64", folder)
 	run(t, "tar", "xzf", filepath.Join(folder, "rookery-v1.0.0-darwin-arm64.tar.gz"), "-C", folder, "--strip-components=1")
 	run(t, "cmp", noticesFile, filepath.Join(folder, "notices.txt"))
 	link := regexp.MustCompile(`\]\(([^):#]+)[)#]`) // without a colon, so not a URL

@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kljensen/snowball/english"
+	"github.com/blevesearch/snowballstem"
+	"github.com/blevesearch/snowballstem/english"
 )
 
 // word is a word of the manual or of a query.
@@ -23,7 +24,9 @@ var stopWords = strings.Fields(`a about am an and are at be by can could did do 
 func newWord(text, suffix string) word {
 	w := word{text: text, suffix: suffix}
 	if !slices.Contains(stopWords, w.spelling()) {
-		w.term = english.Stem(text, true)
+		env := snowballstem.NewEnv(w.spelling())
+		english.Stem(env)
+		w.term = env.Current()
 	}
 	return w
 }

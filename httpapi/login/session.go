@@ -108,7 +108,7 @@ func (s *Service) logout(ctx context.Context, r *Request) (*Reply, error) {
 			accessTokenIDs = append(accessTokenIDs, holder.Token)
 		}
 	}
-	if r.Device.isApp() { // unlike a browser, it subscribes again after each login
+	if r.Device.isApp() || r.Caller.UsesFlags { // unlike other clients, they subscribe again after each login
 		if err := s.cfg.DB.EndPushSubscriptions(ctx, user, sessions); err != nil {
 			return nil, err
 		}

@@ -59,8 +59,8 @@ func (s *Service) Count(ctx context.Context, c *Call, class protocol.RateClass) 
 	if c.Caller.Anonymous() {
 		return s.countAnonymous(ctx, c, limits)
 	}
-	if class == protocol.RateCapture { // more accounts must not allow more captures of clips
-		return s.cfg.Limiter.HitFrom(ctx, c.Name, ratelimit.SourceOf(c.Caller), limits)
+	if class == protocol.RateCapture { // more accounts must not allow more captures of clips, nor must the second operation
+		return s.cfg.Limiter.HitFrom(ctx, protocol.ReplayCapture.Name, ratelimit.SourceOf(c.Caller), limits)
 	}
 	return s.cfg.Limiter.Hit(ctx, c.Name+"|"+c.Caller.UserID.String(), limits)
 }

@@ -58,7 +58,7 @@ func embedsOf(m *persistence.PublicMessage) (embeds []*protocol.Embed) {
 
 var (
 	// formerMention matches what the server leaves of a mention that must not notify: the name in a span of its own.
-	formerMention   = regexp.MustCompile(`^@[\pL\pM\pN_.-]{1,50}$`)
+	formerMention   = regexp.MustCompile(`^@[\pL\pM\pN_.-]+$`) // a counted repetition would take 2 MB to compile
 	specialMentions = []string{"@everyone", "@here", "@channel"}
 	embedTag        = regexp.MustCompile(`<(@[!&]?|#)[0-9a-fA-F-]+>`)
 )

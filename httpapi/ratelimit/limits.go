@@ -34,6 +34,7 @@ var ByClass = map[protocol.RateClass][]Limit{
 	protocol.RateEventChange:  {{"short", 20, time.Second}, {"medium", 40, time.Minute}, {"long", 300, time.Hour}},
 	protocol.RateGIFSearch:    {{"short", 5, time.Second}, {"medium", 60, time.Minute}, {"long", 600, time.Hour}},
 	protocol.RateDryRun:       {{"short", 3, time.Second}, {"medium", 20, time.Minute}, {"long", 200, time.Hour}},
+	protocol.RateSnapshot:     {{"short", 3, time.Second}, {"medium", 10, time.Minute}, {"long", 200, time.Hour}},
 	protocol.RateInteraction:  {{"short", 5, time.Second}, {"medium", 25, 10 * time.Second}, {"long", 100, time.Minute}},
 	protocol.RateAutocomplete: {{"short", 10, time.Second}, {"medium", 60, 10 * time.Second}, {"long", 240, time.Minute}},
 	protocol.RateCalendarFeed: {{"short", 10, time.Second}, {"medium", 20, time.Minute}, {"long", 120, time.Hour}},

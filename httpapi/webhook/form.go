@@ -58,7 +58,6 @@ func FormPayload(form url.Values) ([]byte, error) {
 
 // decode skips values of the wrong type. The limits of loosejson alone are too high, because they are meant for imports.
 func decode(payload []byte, into any) error {
-	payload = bytes.TrimLeft(payload, "\ufeff") // Check would stop at a byte order mark
 	if err := boundedjson.Check(payload, reflect.TypeOf(into)); err != nil {
 		return fmt.Errorf("its %w", err)
 	}

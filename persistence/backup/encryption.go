@@ -67,7 +67,7 @@ func ReadIdentities(name string) ([]age.Identity, error) {
 	if err != nil {
 		return nil, err
 	}
-	keys := privateKey.FindAllString(strings.ReplaceAll(string(text), "\x00", ""), -1) // UTF-16 may lack its byte order mark
+	keys := privateKey.FindAllString(string(text), -1)
 	if len(keys) == 0 {
 		return nil, fmt.Errorf("%s must be a file from age-keygen, with a line that begins with AGE-SECRET-KEY-", name)
 	}

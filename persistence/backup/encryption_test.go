@@ -352,7 +352,7 @@ func TestKeyFilesAsPeopleSaveThem(t *testing.T) {
 		{text: "\ufeff" + file},
 		{text: "\xff\xfe" + wide + "\x00"},
 		{text: "\xfe\xff\x00" + wide},
-		{text: wide + "\x00"},
+		{text: wide + "\x00", problem: "must be a file from age-keygen"},
 		{text: key.String()[:60], problem: "incomplete"},
 		{text: key.Recipient().String(), problem: "must be a file from age-keygen"},
 	} {

@@ -2,7 +2,6 @@ package backup
 
 import (
 	"context"
-	"math/rand/v2"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol/panics"
+	"github.com/rookery-chat/rookery/protocol/retry"
 )
 
 // A file takes one slot while it is transferred, and a large one takes several, because the client of a bucket keeps up to
@@ -20,7 +20,8 @@ const (
 	maxSlotsPerFile = 8
 )
 
-const maxBusyPause = 16 * time.Second
+// busySchedule pauses for 1 to 2 seconds at first, and for 8 to 16 at last.
+var busySchedule = retry.Schedule{First: 1500 * time.Millisecond, Longest: 12 * time.Second, Jitter: 1.0 / 3, Attempts: 5}
 
 // transfers works on many files at a time.
 type transfers struct {
@@ -60,16 +61,10 @@ func (t *transfers) start(size int64, transfer func() error) error {
 
 // whileBusy repeats a transfer that a bucket has refused for now, up to four times. The file keeps its slots while it
 // waits, so the more the bucket refuses, the fewer files are in flight.
-func whileBusy(ctx context.Context, transfer func() error) error {
-	for pause := 2 * time.Second; ; pause *= 2 {
-		err := transfer()
-		if !blob.IsBusy(err) || pause > maxBusyPause {
-			return err
-		}
-		select {
-		case <-time.After(pause/2 + rand.N(pause/2)):
-		case <-ctx.Done():
-			return err
-		}
-	}
+func whileBusy(ctx context.Context, transfer func() error) (err error) {
+	busySchedule.Run(ctx, func() (isDone bool) {
+		err = transfer()
+		return !blob.IsBusy(err)
+	})
+	return err
 }

@@ -22,6 +22,7 @@ var (
 			"instance_secret":   persistence.IsDownloadableSecret,
 			"refresh_token":     hasNonce,
 			"push_subscription": "false", // clients subscribe again when they start
+			"shown_push":        "false", // refers to those
 		},
 		columns: []string{"email_summary.token"},
 	}

@@ -80,17 +80,16 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 	}
 	slices.Sort(installed)
 	installed = slices.Compact(installed)
-	const minVersion = persistence.MinServerVersion / 10000 // 140000 means 14.0
 	switch {
 	case version != anyVersion && newest.version == 0:
 		return newest, fmt.Errorf("find Postgres: the database directory was made by Postgres %d, which is not installed "+
 			"(installed: %v); %s", version, installed, installAdvice(version, installed))
 	case newest.version == 0:
 		return newest, fmt.Errorf("find Postgres: no Postgres installation found: install one (%d or newer) "+
-			"or give a database URL", minVersion)
-	case newest.version < minVersion:
+			"or give a database URL", persistence.SupportedPostgres)
+	case newest.version < persistence.OldestPostgres:
 		return newest, fmt.Errorf("find Postgres: Postgres %d is too old, install %d or newer or give a database URL",
-			newest.version, minVersion)
+			newest.version, persistence.SupportedPostgres)
 	}
 	return newest, nil
 }
@@ -134,6 +133,16 @@ func installAdvice(version int, installed []int) string {
 		advice += " beside it and start again, which upgrades the data" // "it" is the newer version
 	}
 	if command := installCommand(version, installed); command != "" {
+		advice += ": " + command
+	}
+	return advice
+}
+
+// UpgradeAdvice explains how to move the embedded database to a current version of Postgres.
+func UpgradeAdvice() string {
+	const current = 17 // as in the container image
+	advice := fmt.Sprintf("install Postgres %d beside the old one and restart the server, which upgrades the data", current)
+	if command := installCommand(current, nil); command != "" {
 		advice += ": " + command
 	}
 	return advice

@@ -42,7 +42,8 @@ func TestFindBinaries(t *testing.T) {
 		{"without initdb for existing data", 16, []string{v17, withoutInitdb}, withoutInitdb},
 		{"without initdb only as a last resort", 16, []string{withoutInitdb, v16}, v16},
 		{"without initdb not for new data", 0, []string{withoutInitdb, v14}, v14},
-		{"too old", 0, []string{v12}, "Postgres 12 is too old"},
+		{"too old", 0, []string{v12}, "Postgres 12 is too old, install 15 or newer"},
+		{"unsupported, but the only one", 0, []string{v14}, v14},
 		{"none", 0, []string{t.TempDir()}, "no Postgres installation found"},
 	}
 	for _, row := range rows {

@@ -13,7 +13,6 @@ import (
 	"strings"
 	"sync"
 	"syscall"
-	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
 )
@@ -144,24 +143,17 @@ func (e *Postgres) supervise() {
 
 // restart starts the server and retries until that succeeds. It returns false if Stop is called first.
 func (e *Postgres) restart() bool {
-	for delay := restartDelay; e.ctx.Err() == nil; delay = min(2*delay, maxRestartDelay) {
+	return e.ctx.Err() == nil && restartSchedule.Run(e.ctx, func() (isDone bool) {
 		proc, err := e.cluster.startOnce(e.ctx)
 		if err == nil {
 			e.setProcess(proc)
 			e.cluster.log.Info("embedded Postgres runs again")
-			return true
+		} else if e.ctx.Err() == nil {
+			e.cluster.log.Error("embedded Postgres does not start, so nothing can be read or stored until a retry succeeds",
+				"error", persistence.OneLine(err))
 		}
-		if e.ctx.Err() != nil {
-			break
-		}
-		e.cluster.log.Error("embedded Postgres does not start, so nothing can be read or stored until a retry succeeds",
-			"error", persistence.OneLine(err))
-		select {
-		case <-time.After(delay):
-		case <-e.ctx.Done():
-		}
-	}
-	return false
+		return err == nil
+	})
 }
 
 func (e *Postgres) releaseDir() {

@@ -16,16 +16,20 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/rookery-chat/rookery/protocol/retry"
+)
+
+var (
+	startSchedule   = retry.Schedule{First: 500 * time.Millisecond, Longest: 1500 * time.Millisecond, Attempts: 4}
+	restartSchedule = retry.Schedule{First: 500 * time.Millisecond, Longest: 10 * time.Second} // after a crash
 )
 
 const (
-	startAttempts   = 4
-	restartDelay    = 500 * time.Millisecond // after a failed attempt; it grows with each further one
-	maxRestartDelay = 10 * time.Second       // limits that delay when the server is restarted after a crash
-	pollInterval    = 20 * time.Millisecond  // between two checks whether the server is ready, or a process has ended
-	slowStartAfter  = 5 * time.Second        // after this, the log says that the server is still starting
-	orphanTimeout   = 15 * time.Second       // how long stopOrphan waits before it sends a stronger signal
-	unusedPID       = "2147483646"           // a process id that no system assigns
+	pollInterval   = 20 * time.Millisecond // between two checks whether the server is ready, or a process has ended
+	slowStartAfter = 5 * time.Second       // after this, the log says that the server is still starting
+	orphanTimeout  = 15 * time.Second      // how long stopOrphan waits before it sends a stronger signal
+	unusedPID      = "2147483646"          // a process id that no system assigns
 )
 
 type process struct {
@@ -38,18 +42,15 @@ type process struct {
 
 // start starts the server and returns when it accepts connections. It makes several attempts, because another process
 // may take the port at the same moment, or processes of a killed server may still be ending.
-func (c *cluster) start(ctx context.Context) (*process, error) {
-	for attempt := 1; ; attempt++ {
-		p, err := c.startOnce(ctx)
-		if err == nil || ctx.Err() != nil || attempt == startAttempts {
-			return p, err
-		}
-		select {
-		case <-time.After(time.Duration(attempt) * restartDelay):
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		}
+func (c *cluster) start(ctx context.Context) (p *process, err error) {
+	isStarted := startSchedule.Run(ctx, func() (isDone bool) {
+		p, err = c.startOnce(ctx)
+		return err == nil
+	})
+	if !isStarted && ctx.Err() != nil {
+		return nil, ctx.Err()
 	}
+	return p, err
 }
 
 func (c *cluster) startOnce(ctx context.Context) (*process, error) {

@@ -9,12 +9,12 @@ import (
 )
 
 // Inspect returns an Import for a dry run, which may call only the methods that read. It takes no lock.
-func Inspect(ctx context.Context, db *persistence.DB) (*Import, error) {
+func Inspect(ctx context.Context, db *persistence.DB, origin string) (*Import, error) {
 	pooled, err := db.Pool().Acquire(ctx)
 	if err != nil {
 		return nil, persistence.TranslateError(err, "read earlier imports")
 	}
-	return &Import{db: db, conn: pooled.Hijack(), Started: protocol.InstantOf(time.Now())}, nil
+	return &Import{db: db, conn: pooled.Hijack(), origin: origin, Started: protocol.InstantOf(time.Now())}, nil
 }
 
 var selectHasTable = query(`SELECT to_regclass(quote_ident($1)) IS NOT NULL`)

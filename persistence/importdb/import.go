@@ -41,13 +41,15 @@ var ErrRunning = errors.New("another import is running: wait for its end, or sto
 // Import copies rows of another chat server into the database. It keeps timestamps and, if possible, IDs, and notifies
 // nobody. It leaves the rows of earlier imports alone, even if they were changed or deleted here. The exceptions: it replaces
 // the texts of messages that were edited on the other server, corrects their times, and adds missing pictures, file contents
-// and settings (setting.go).
+// and settings (setting.go). An import of a whole database also follows its changes and deletions: see follow.go.
 //
 // An Import has its own connection, which holds a lock against a second import. It is not safe for concurrent use.
 type Import struct {
 	db   *persistence.DB
 	conn *pgx.Conn
 	run  int32 // ID of the row in import_run
+
+	origin string
 
 	order       Order // a cache
 	hasRenewals bool
@@ -65,7 +67,7 @@ func Start(ctx context.Context, db *persistence.DB, origin string) (*Import, err
 	if err != nil {
 		return nil, persistence.TranslateError(err, "start import")
 	}
-	i := &Import{db: db, conn: pooled.Hijack()}
+	i := &Import{db: db, conn: pooled.Hijack(), origin: origin}
 	if err := i.start(ctx, origin); err != nil {
 		i.Close()
 		return nil, persistence.TranslateError(err, "start import")

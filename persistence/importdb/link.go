@@ -51,7 +51,8 @@ var (
 	replaceInstance = query(`
 		UPDATE instance_settings SET id = $1, name = $2, description = $3, registration_mode = $4, created_at = $5, updated_at = $6,
 			default_storage_quota_bytes = $7, max_file_size_bytes = $8, vapid_public_key = coalesce($9, vapid_public_key),
-			vapid_private_key = coalesce($10, vapid_private_key), vapid_subject = coalesce($11, vapid_subject)
+			vapid_private_key = coalesce($10, vapid_private_key), vapid_subject = coalesce($11, vapid_subject),
+			member_invites = $12, sso_required = $13
 		WHERE NOT EXISTS (SELECT FROM app_user)`)
 
 	recordInstance = query(`INSERT INTO import_row (kind, id, run_id) VALUES ('instance_settings', $1, $2) ON CONFLICT DO NOTHING`)
@@ -60,11 +61,11 @@ var (
 	selectInstanceRun = query(`
 		SELECT i.run_id FROM instance_settings s JOIN import_row i ON i.kind = 'instance_settings' AND i.id = s.id WHERE s.id = $1`)
 
-	// hasOtherOwners reports whether the instance has owners who do not come from the origin of the run $1.
+	// hasOtherOwners reports whether the instance has owners who do not come from the origin $1.
 	hasOtherOwners = query(`
 		SELECT EXISTS (SELECT FROM app_user u WHERE u.role = 'OWNER' AND NOT EXISTS (
 			SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
-			WHERE i.kind = 'app_user' AND i.id = u.id AND r.origin = (SELECT origin FROM import_run WHERE id = $1)))`)
+			WHERE i.kind = 'app_user' AND i.id = u.id AND r.origin = $1))`)
 
 	// deleteUnusedRoles frees the names $1 for the new roles $2. It skips a name if its new role is already imported.
 	deleteUnusedRoles = query(`
@@ -129,6 +130,8 @@ type Instance struct {
 	DefaultQuota, MaxFileSize int64   // bytes
 	VapidPublic, VapidPrivate *string // keys for push services
 	VapidSubject              *string // address of the operator for push services
+	MemberInvites             bool    // an invite into a community also creates accounts
+	RequiresSSO               bool
 }
 
 // ReplaceInstance copies the settings of another instance (Added). If this instance has users, it only reports who
@@ -138,7 +141,7 @@ func (i *Import) ReplaceInstance(ctx context.Context, tx pgx.Tx, s Instance) (Ou
 		return Refused, persistence.TranslateError(err, "store settings")
 	}
 	changed, err := tx.Exec(ctx, replaceInstance, s.ID, s.Name, s.Description, s.RegistrationMode, s.CreatedAt, s.UpdatedAt,
-		s.DefaultQuota, s.MaxFileSize, s.VapidPublic, s.VapidPrivate, s.VapidSubject)
+		s.DefaultQuota, s.MaxFileSize, s.VapidPublic, s.VapidPrivate, s.VapidSubject, s.MemberInvites, s.RequiresSSO)
 	if err != nil {
 		return Refused, persistence.TranslateError(err, "store settings")
 	}
@@ -160,7 +163,7 @@ func (i *Import) ReplaceInstance(ctx context.Context, tx pgx.Tx, s Instance) (Ou
 
 // HasOtherOwners reports whether the instance has owners who are not from the origin. If so, imports add no owners.
 func (i *Import) HasOtherOwners(ctx context.Context) (found bool, err error) {
-	err = i.conn.QueryRow(ctx, hasOtherOwners, i.run).Scan(&found)
+	err = i.conn.QueryRow(ctx, hasOtherOwners, i.origin).Scan(&found)
 	return found, persistence.TranslateError(err, "look for owners of the instance")
 }
 

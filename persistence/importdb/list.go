@@ -14,11 +14,12 @@ import (
 
 var (
 	// settleLists covers the entries of the run $1, and those that imports have made in the community $2. With $3, the overrides of
-	// private channels don't count.
+	// private channels don't count. With $4, it also covers the entries of earlier runs from the same origin.
 	settleLists = query(`
 		UPDATE channel_membership cm SET follows_roles = NOT cm.follows_roles FROM channel c
 		WHERE c.id = cm.channel_id AND cm.id IN (
-			SELECT id FROM import_row WHERE kind = 'channel_membership' AND run_id = $1
+			SELECT id FROM import_row WHERE kind = 'channel_membership' AND run_id IN (
+				SELECT other.id FROM import_run own JOIN import_run other USING (origin) WHERE own.id = $1 AND (other.id = $1 OR $4))
 			UNION ALL SELECT m.id FROM channel k JOIN channel_membership m ON m.channel_id = k.id AND m.added_by IS NULL
 			WHERE k.community_id = $2 AND EXISTS (SELECT FROM channel_membership other
 				WHERE other.channel_id = k.id AND ` + persistence.IsImported("channel_membership", "other.id") + `)
@@ -43,11 +44,12 @@ const allowedRoles = `SELECT array_agg(o.role_id ORDER BY o.role_id) FROM permis
 type Lists struct {
 	Mirrored        protocol.CommunityID // its permissions may have changed, so the entries of earlier imports are checked again
 	DespiteOverride bool                 // at the origin, no override hides a private channel from a member on its list
+	OfAllRuns       bool                 // like Mirrored, for all entries from the origin
 }
 
 // SettleLists decides for each member whom this run has listed whether their roles still matter.
 func (i *Import) SettleLists(ctx context.Context, tx pgx.Tx, l Lists) error {
-	_, err := tx.Exec(ctx, settleLists, i.run, l.Mirrored, l.DespiteOverride)
+	_, err := tx.Exec(ctx, settleLists, i.run, l.Mirrored, l.DespiteOverride, l.OfAllRuns)
 	return persistence.TranslateError(err, "check the members of private channels")
 }
 

@@ -35,16 +35,19 @@ var (
 	Logins = newTable("refresh_token", nil,
 		reference("user_id", "app_user", mustBeUnused), column("family_id", "uuid"), column("token_hash", "bytea"), column("created_at", "timestamptz"),
 		column("expires_at", "timestamptz"), column("last_used_at", "timestamptz"), column("consumed_at", "timestamptz"),
-		column("device_name", "text"), column("user_agent", "text"), column("ip_address", "text"))
+		column("device_name", "text"), column("user_agent", "text"), column("ip_address", "text"), column("device_id", "uuid"))
 
 	Appearance = newTable("user_appearance_settings", nil,
 		reference("user_id", "app_user", mustExist), column("theme_mode", "text"), column("accent_color", "text"), column("intensity", "text"),
-		column("created_at", "timestamptz"), column("updated_at", "timestamptz"))
+		column("created_at", "timestamptz"), column("updated_at", "timestamptz"),
+		column("base_color", "text"), column("match_system", "boolean"), column("load_remote_content", "boolean"),
+		column("dark_theme", "text"), column("light_theme", "text"), column("custom_dark", "jsonb"), column("custom_light", "jsonb"))
 
 	NotificationSettings = newTable("user_notification_settings", nil,
 		reference("user_id", "app_user", mustExist), column("desktop_enabled", "boolean"), column("play_sound", "boolean"), column("sound_type", "text"),
 		column("do_not_disturb", "boolean"), column("dnd_start_time", "text"), column("dnd_end_time", "text"), column("default_channel_level", "text"),
-		column("dm_notifications", "boolean"), column("created_at", "timestamptz"), column("updated_at", "timestamptz"))
+		column("dm_notifications", "boolean"), column("created_at", "timestamptz"), column("updated_at", "timestamptz"),
+		column("friend_request_notifications", "boolean"))
 
 	Blocks = newTable("user_block", nil,
 		reference("blocker_id", "app_user", mustBeImported), reference("blocked_id", "app_user", mustExist), column("created_at", "timestamptz"))
@@ -54,7 +57,7 @@ var (
 
 	PushSubscriptions = newTable("push_subscription", nil,
 		reference("user_id", "app_user", mustBeUnused), column("endpoint", "text"), column("keys", "jsonb"), column("user_agent", "text"),
-		column("created_at", "timestamptz"), column("updated_at", "timestamptz"))
+		column("created_at", "timestamptz"), column("updated_at", "timestamptz"), column("session_id", "uuid"))
 
 	Communities = newTable("community", freeName(" ", maxName),
 		column("name", "text"), column("created_at", "timestamptz"), column("description", "text"),
@@ -192,7 +195,8 @@ var (
 
 	Clips = newTable("replay_clip", nil,
 		reference("user_id", "app_user", mustExist), reference("file_id", "file", mustBeImported), reference("channel_id", "channel", mayBeMissing),
-		column("duration_seconds", "integer"), column("is_public", "boolean"), column("captured_at", "timestamptz"))
+		column("duration_seconds", "integer"), column("is_public", "boolean"), column("captured_at", "timestamptz"),
+		column("name", "text"))
 )
 
 // isPlaceholder is an SQL condition: nobody has claimed the user with this id.

@@ -42,8 +42,7 @@ var (
 		rowCheck{`t.time_zone IS NULL`, "its user has a time zone on this server"}, column("time_zone", "text"))
 
 	// RolePositions keeps Member last. A null position is that of Member.
-	RolePositions = newSetting("position of a role", "role",
-		`position = coalesce(CASE WHEN i.position IS NOT NULL THEN greatest(least(i.position, `+memberPosition+` - 1), 1) END, `+memberPosition+`)`,
+	RolePositions = newSetting("position of a role", "role", `position = `+importedPosition,
 		rowCheck{isInDefaultOrder, "the roles were reordered on this server"}, column("position", "integer"))
 
 	// RoleSplits has the splits in which a role differs from their parents. actions are the role's other actions.
@@ -52,11 +51,20 @@ var (
 			"the role has other permissions on this server"},
 		column("actions", "text[]"), column("granted", "text[]"), column("withheld", "text[]"))
 
+	// RoleStyles has a role's color, and whether its members get a heading of their own.
+	RoleStyles = newSetting("style of a role", "role", `color = i.color, hoist = i.hoist`,
+		rowCheck{`t.color IS NULL AND t.hoist`, "the role has another style on this server"},
+		column("color", "text"), column("hoist", "boolean"))
+
 	// Presets says which channels may get their overrides: see Import.StoreOverrides.
 	Presets = newSetting("overrides of a channel", "channel", `preset = i.preset`,
 		rowCheck{`NOT EXISTS (SELECT FROM permission_override o WHERE o.channel_id = t.id)`, "the channel has overrides on this server"},
 		column("preset", "text"))
 )
+
+// importedPosition is an SQL expression: the position that the setting i gives the role t.
+var importedPosition = `coalesce(
+	CASE WHEN i.position IS NOT NULL THEN greatest(least(i.position, ` + memberPosition + ` - 1), 1) END, ` + memberPosition + `)`
 
 // memberPosition is an SQL expression: the position of Member in the community of the role t.
 var memberPosition = fmt.Sprintf(`

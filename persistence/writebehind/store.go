@@ -3,21 +3,22 @@ package writebehind
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol/panics"
+	"github.com/rookery-chat/rookery/protocol/retry"
 )
 
 const (
-	minBackoff          = 50 * time.Millisecond
-	maxBackoff          = 2 * time.Second
 	outageLogInterval   = 30 * time.Second
 	maxReferenceRetries = 20               // of a write that refers to a row that does not exist
 	maxAttemptTimeout   = 16 * time.Minute // after each timeout the next attempt has twice as much time, up to this
 )
+
+// commitSchedule has jitter, so that the lanes of all nodes do not retry together.
+var commitSchedule = retry.Schedule{First: 50 * time.Millisecond, Longest: 2 * time.Second, Jitter: 0.5}
 
 // store stores the batch and completes every write of it. While the database cannot be reached, it retries.
 func (l *lane) store(batch []queuedWrite) {
@@ -103,7 +104,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 	if err != nil || len(t.leases) == 0 { // without actors there are no rows
 		return err
 	}
-	start, backoff, timeout := time.Now(), minBackoff, l.writer.cfg.FirstTimeout
+	start, pauses, timeout := time.Now(), commitSchedule.Pauses(), l.writer.cfg.FirstTimeout
 	defer l.failure.Store(nil) // when commit returns, the lane has no outage to report
 	var lastLogged time.Time
 	for retries := 0; ; retries++ {
@@ -137,10 +138,9 @@ func (l *lane) commit(batch []queuedWrite) error {
 				"error", persistence.OneLine(err), "queued", l.writer.rows.Load())
 		}
 		select {
-		case <-time.After(backoff/2 + rand.N(backoff)): // random, so that the lanes of all nodes do not retry together
+		case <-time.After(pauses.NextBackOff()):
 		case <-l.writer.ctx.Done():
 		}
-		backoff = min(2*backoff, maxBackoff)
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"reflect"
 
-	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
+	"github.com/rookery-chat/rookery/protocol/internal/rawjson"
 )
 
 // Limits of one JSON text.
@@ -63,7 +63,7 @@ func (w *walk) value(t reflect.Type, depth int) error {
 	case w.budget < 0:
 		return ErrTooManyElements
 	case first != '[' && first != '{':
-		w.at = jsontext.SkipValue(w.data, w.at)
+		w.at = rawjson.SkipValue(w.data, w.at)
 		return nil
 	case depth == MaxDepth:
 		return ErrTooDeep
@@ -81,7 +81,7 @@ func (w *walk) contents(l *layout, isObject bool, depth int) error {
 		}
 		var name []byte
 		if isObject {
-			name = w.data[w.at:jsontext.SkipValue(w.data, w.at)]
+			name = w.data[w.at:rawjson.SkipValue(w.data, w.at)]
 			w.at += len(name)
 			w.skipSeparators()
 		}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
+	"github.com/rookery-chat/rookery/protocol/internal/rawjson"
 )
 
 // Wrapper is implemented by a struct that has the JSON form of another type, as an optional value does.
@@ -82,7 +82,7 @@ func fieldsOf(t reflect.Type) (fields []field) {
 func (l *layout) field(quoted []byte) reflect.Type {
 	name := bytes.Trim(quoted, `"`)
 	if bytes.IndexByte(name, '\\') >= 0 {
-		unquoted, _ := jsontext.Unquote(quoted)
+		unquoted, _ := rawjson.Unquote(quoted)
 		name = []byte(unquoted)
 	}
 	for _, f := range l.fields {

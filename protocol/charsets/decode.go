@@ -2,45 +2,28 @@ package charsets
 
 import (
 	"bytes"
-	"regexp"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/net/html/charset"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 )
 
-var parameter = regexp.MustCompile(`(?i)charset\s*=\s*["']?\s*([\w.:-]+)`)
-
-// declaredIn returns nil unless a Content-Type, which may be malformed, names a known charset.
-func declaredIn(contentType string) encoding.Encoding {
-	found := parameter.FindStringSubmatch(contentType)
-	if found == nil {
-		return nil
-	}
-	declared, _ := htmlindex.Get(found[1])
-	return declared
-}
-
-// IsDeclared reports whether a Content-Type names a known charset.
-func IsDeclared(contentType string) bool { return declaredIn(contentType) != nil }
-
-// Decode goes by the byte order mark, and then by the Content-Type. Libraries declare Latin-1 by default, so with that
-// charset or none, the text itself decides between UTF-8 and Windows-1252. Invalid bytes become U+FFFD.
+// Decode goes by the byte order mark, the Content-Type and an HTML declaration, as browsers do. The default is Windows-1252.
+// Invalid bytes become U+FFFD.
 func Decode(text []byte, contentType string) []byte {
-	charset := declaredIn(contentType)
-	if charset == nil || charset == charmap.Windows1252 {
-		if charset = charmap.Windows1252; isMostlyUTF8(text) {
-			charset = unicode.UTF8
-		}
+	_, label, isCertain := charset.DetermineEncoding(text, contentType)
+	// DetermineEncoding sees only the first 1024 bytes, and HTTP libraries label UTF-8 as Latin-1 by default.
+	// ISO-2022-JP has only 7 bits, so it would pass for UTF-8.
+	if (label == "windows-1252" || !isCertain && label != "iso-2022-jp") && isMostlyUTF8(text) {
+		label = "utf-8"
 	}
-	decoded, _, _ := transform.Bytes(unicode.BOMOverride(charset.NewDecoder()), text)
+	encoding, _ := charset.Lookup(label)
+	decoded, _, _ := transform.Bytes(unicode.BOMOverride(encoding.NewDecoder()), text)
 	return decoded
 }
 
-// isMostlyUTF8 tolerates characters that were cut in half.
+// isMostlyUTF8 tolerates characters that a script has cut in half, which would otherwise garble all others.
 func isMostlyUTF8(text []byte) bool {
 	valid := bytes.ToValidUTF8(text, nil)
 	continuationBytes := len(valid) - utf8.RuneCount(valid)

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/rookery-chat/rookery/protocol/boundedjson"
-	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
+	"github.com/rookery-chat/rookery/protocol/internal/rawjson"
 )
 
 // Python writes durations as 5.0, and Discord accepts that for an integer.
@@ -42,7 +42,7 @@ func withPlainIntegers(data []byte) (plain []byte) {
 		first, end := data[at], at+1
 		isNumber := first == '-' || '0' <= first && first <= '9'
 		if isNumber || first == '"' {
-			end = jsontext.SkipValue(data, at)
+			end = rawjson.SkipValue(data, at)
 		}
 		if isNumber && bytes.ContainsAny(data[at:end], ".eE") {
 			if n, isWhole := ParseInt(string(bytes.TrimSpace(data[at:end]))); isWhole {

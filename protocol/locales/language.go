@@ -1,7 +1,6 @@
 package locales
 
 import (
-	"bytes"
 	"embed"
 	"encoding/json"
 	"fmt"
@@ -10,7 +9,9 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/language"
+	"golang.org/x/text/transform"
 )
 
 // Files has a folder for each language.
@@ -92,8 +93,9 @@ func loadLanguage(folders fs.FS, tag string) (*Language, error) {
 		if err != nil {
 			return nil, err
 		}
+		content, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), content)
 		var tree map[string]any
-		if err := json.Unmarshal(bytes.TrimPrefix(content, []byte("\ufeff")), &tree); err != nil {
+		if err := json.Unmarshal(content, &tree); err != nil {
 			return nil, fmt.Errorf("read %s: %w", name, err)
 		}
 		l.add(strings.TrimSuffix(path.Base(name), ".json"), tree)

@@ -810,6 +810,10 @@ func (w Push) EventStarted() string {
 	return w.l.text("push.event.started")
 }
 
+func (w Push) FriendRequest() string {
+	return w.l.text("push.friendRequest")
+}
+
 func (w Push) GroupMessageFrom(name string) string {
 	return w.l.text("push.groupMessageFrom", "name", name)
 }

@@ -1,7 +1,6 @@
 package loosejson
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"reflect"
@@ -18,7 +17,7 @@ func Decode(data []byte, to any) (wrongField string, err error) {
 	if err := checkLimits(data); err != nil {
 		return "", err
 	}
-	err = json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")) /* a byte order mark */, to)
+	err = json.Unmarshal(data, to)
 	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		if isOutsideAnyField := mismatch.Field == ""; isOutsideAnyField && mismatch.Type.Kind() == reflect.Struct {
 			return "", errors.New("it is not an object in JSON")

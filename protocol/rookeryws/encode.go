@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/rookery-chat/rookery/protocol"
-	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
+	"github.com/rookery-chat/rookery/protocol/internal/rawjson"
 )
 
 // PongFrame is the answer to the operation ping.
@@ -25,13 +25,13 @@ func AppendErr(dst []byte, id int64, e *protocol.Error) []byte {
 	dst = append(dst, `{"id":`...)
 	dst = strconv.AppendInt(dst, id, 10)
 	dst = append(dst, `,"err":{"code":`...)
-	dst = jsontext.AppendString(dst, string(e.Code))
+	dst = rawjson.AppendString(dst, string(e.Code))
 	dst = append(dst, `,"status":`...)
 	dst = strconv.AppendInt(dst, int64(e.Status()), 10)
 	dst = append(dst, `,"message":`...)
-	dst = jsontext.AppendString(dst, e.Message)
+	dst = rawjson.AppendString(dst, e.Message)
 	dst = append(dst, `,"errorCode":`...)
-	dst = jsontext.AppendString(dst, string(e.ErrorCode()))
+	dst = rawjson.AppendString(dst, string(e.ErrorCode()))
 	if e.RetryAfter > 0 {
 		dst = append(dst, `,"retryAfterMs":`...)
 		dst = strconv.AppendInt(dst, max(1, e.RetryAfter.Milliseconds()), 10) // 0 would ask the client to retry at once
@@ -62,13 +62,13 @@ func appendFields(dst []byte, fields []protocol.FieldError) []byte {
 			dst = append(dst, ',')
 		}
 		written[f.Field] = true
-		dst = jsontext.AppendString(dst, f.Field)
+		dst = rawjson.AppendString(dst, f.Field)
 		dst = append(dst, ":["...)
-		dst = jsontext.AppendString(dst, f.Message)
+		dst = rawjson.AppendString(dst, f.Message)
 		for _, later := range fields[i+1:] {
 			if later.Field == f.Field {
 				dst = append(dst, ',')
-				dst = jsontext.AppendString(dst, later.Message)
+				dst = rawjson.AppendString(dst, later.Message)
 			}
 		}
 		dst = append(dst, ']')
@@ -98,10 +98,10 @@ func AppendEventHead(dst []byte, n int64) []byte {
 // AppendEventTail appends the rest of an event frame after AppendEventHead. All receivers can share it.
 func AppendEventTail(dst []byte, e Event) []byte {
 	dst = append(dst, `"ev":`...)
-	dst = jsontext.AppendString(dst, e.Name)
+	dst = rawjson.AppendString(dst, e.Name)
 	if e.Stream != "" {
 		dst = append(dst, `,"ch":`...)
-		dst = jsontext.AppendString(dst, e.Stream)
+		dst = rawjson.AppendString(dst, e.Stream)
 	}
 	hasSeq, hasRev := e.Seq >= 0, e.Rev > 0
 	if e.Stream != "" && (hasSeq || hasRev) {
@@ -126,7 +126,7 @@ func AppendEventTail(dst []byte, e Event) []byte {
 // AppendResumed appends the frame that continues a session. It announces how many missed events will be replayed.
 func AppendResumed(dst []byte, session string, replayed int) []byte {
 	dst = append(dst, `{"ev":"resumed","d":{"session":`...)
-	dst = jsontext.AppendString(dst, session)
+	dst = rawjson.AppendString(dst, session)
 	dst = append(dst, `,"replayed":`...)
 	dst = strconv.AppendInt(dst, int64(replayed), 10)
 	return append(dst, "}}"...)
@@ -135,7 +135,7 @@ func AppendResumed(dst []byte, session string, replayed int) []byte {
 // AppendUnnumbered appends an event without a number, such as "ready". It is not repeated when the session resumes.
 func AppendUnnumbered(dst []byte, name string, d json.RawMessage) []byte {
 	dst = append(dst, `{"ev":`...)
-	dst = jsontext.AppendString(dst, name)
+	dst = rawjson.AppendString(dst, name)
 	dst = append(dst, `,"d":`...)
 	dst = appendRaw(dst, d)
 	return append(dst, '}')
@@ -155,7 +155,7 @@ const (
 // wanted to resume. A ready frame must follow.
 func AppendReset(dst []byte, reason ResetReason) []byte {
 	dst = append(dst, `{"ev":"reset","d":{"reason":`...)
-	dst = jsontext.AppendString(dst, string(reason))
+	dst = rawjson.AppendString(dst, string(reason))
 	return append(dst, "}}"...)
 }
 

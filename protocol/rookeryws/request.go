@@ -3,7 +3,7 @@ package rookeryws
 import (
 	"encoding/json"
 
-	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
+	"github.com/rookery-chat/rookery/protocol/internal/rawjson"
 )
 
 // Operations of the session. Package protocol defines all other operations.
@@ -56,23 +56,23 @@ func DecodeRequest(b []byte) (Request, error) {
 		return Request{}, ErrJSON
 	}
 	// The JSON is valid, so the indexes below stay within b. Each Skip function returns the index after what it skips.
-	pos := jsontext.SkipSpace(b, 0)
+	pos := rawjson.SkipSpace(b, 0)
 	if b[pos] != '{' {
 		return Request{}, ErrShape
 	}
 	var r Request
-	pos = jsontext.SkipSpace(b, pos+1)
+	pos = rawjson.SkipSpace(b, pos+1)
 	for b[pos] != '}' {
-		keyEnd := jsontext.SkipValue(b, pos) // a key is a JSON string
+		keyEnd := rawjson.SkipValue(b, pos) // a key is a JSON string
 		key := b[pos:keyEnd]
-		colon := jsontext.SkipSpace(b, keyEnd)
-		valueStart := jsontext.SkipSpace(b, colon+1)
-		valueEnd := jsontext.SkipValue(b, valueStart)
+		colon := rawjson.SkipSpace(b, keyEnd)
+		valueStart := rawjson.SkipSpace(b, colon+1)
+		valueEnd := rawjson.SkipValue(b, valueStart)
 		if err := r.setField(key, b[valueStart:valueEnd]); err != nil {
 			return Request{}, err
 		}
-		if pos = jsontext.SkipSpace(b, valueEnd); b[pos] == ',' {
-			pos = jsontext.SkipSpace(b, pos+1)
+		if pos = rawjson.SkipSpace(b, valueEnd); b[pos] == ',' {
+			pos = rawjson.SkipSpace(b, pos+1)
 		}
 	}
 	if r.Op == "" {
@@ -87,15 +87,15 @@ func (r *Request) setField(key, value []byte) error {
 	var ok bool
 	switch string(key) {
 	case `"op"`:
-		if r.Op, ok = jsontext.Unquote(value); !ok || r.Op == "" || len(r.Op) > MaxOp {
+		if r.Op, ok = rawjson.Unquote(value); !ok || r.Op == "" || len(r.Op) > MaxOp {
 			return ErrOp
 		}
 	case `"id"`:
-		if r.ID, ok = jsontext.Integer(value); !ok || r.ID == 0 { // Integer accepts only the numbers from 0 to 2^53-1
+		if r.ID, ok = rawjson.Integer(value); !ok || r.ID == 0 { // Integer accepts only the numbers from 0 to 2^53-1
 			return ErrID
 		}
 	case `"n"`:
-		if r.N, ok = jsontext.Integer(value); !ok {
+		if r.N, ok = rawjson.Integer(value); !ok {
 			return ErrN
 		}
 	case `"d"`:

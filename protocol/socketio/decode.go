@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 
-	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
+	"github.com/rookery-chat/rookery/protocol/internal/rawjson"
 )
 
 // Decode decodes a text frame from a client. An error is always an *Error, and the caller must
@@ -74,7 +74,7 @@ func decodeConnect(namespace string, b []byte) (Packet, error) {
 	if !json.Valid(b) {
 		return Packet{}, ErrJSON
 	}
-	if b[jsontext.SkipSpace(b, 0)] != '{' {
+	if b[rawjson.SkipSpace(b, 0)] != '{' {
 		return Packet{}, ErrAuth
 	}
 	p.Auth = json.RawMessage(b)
@@ -91,7 +91,7 @@ func decodeEvent(namespace string, b []byte) (Packet, error) {
 		digits++
 	}
 	if digits > 0 {
-		id, ok := jsontext.Integer(b[:digits])
+		id, ok := rawjson.Integer(b[:digits])
 		if !ok {
 			return Packet{}, ErrAckID
 		}
@@ -111,26 +111,26 @@ func decodeEvent(namespace string, b []byte) (Packet, error) {
 
 // splitEvent returns the name and the argument of the event ["name",argument] or ["name"]. b must be valid JSON.
 func splitEvent(b []byte) (name string, argument json.RawMessage, err error) {
-	bracket := jsontext.SkipSpace(b, 0)
+	bracket := rawjson.SkipSpace(b, 0)
 	if b[bracket] != '[' {
 		return "", nil, ErrEventShape
 	}
-	nameStart := jsontext.SkipSpace(b, bracket+1)
-	nameEnd := jsontext.SkipValue(b, nameStart)
-	name, ok := jsontext.Unquote(b[nameStart:nameEnd]) // also fails if the array is empty
+	nameStart := rawjson.SkipSpace(b, bracket+1)
+	nameEnd := rawjson.SkipValue(b, nameStart)
+	name, ok := rawjson.Unquote(b[nameStart:nameEnd]) // also fails if the array is empty
 	if !ok {
 		return "", nil, ErrEventShape
 	}
 	if isReserved(name) {
 		return "", nil, ErrEventReserved
 	}
-	afterName := jsontext.SkipSpace(b, nameEnd) // the index of a comma or of the closing bracket
+	afterName := rawjson.SkipSpace(b, nameEnd) // the index of a comma or of the closing bracket
 	if b[afterName] == ']' {
 		return name, nil, nil
 	}
-	argumentStart := jsontext.SkipSpace(b, afterName+1)
-	argumentEnd := jsontext.SkipValue(b, argumentStart)
-	if b[jsontext.SkipSpace(b, argumentEnd)] != ']' {
+	argumentStart := rawjson.SkipSpace(b, afterName+1)
+	argumentEnd := rawjson.SkipValue(b, argumentStart)
+	if b[rawjson.SkipSpace(b, argumentEnd)] != ']' {
 		return "", nil, ErrEventArgs
 	}
 	return name, json.RawMessage(b[argumentStart:argumentEnd]), nil

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
+	"github.com/rookery-chat/rookery/protocol/internal/rawjson"
 )
 
 // Packets without content.
@@ -25,7 +25,7 @@ type Open struct {
 // AppendOpen appends the Engine.IO OPEN packet, which the server sends first.
 func AppendOpen(dst []byte, o Open) []byte {
 	dst = append(dst, `0{"sid":`...)
-	dst = jsontext.AppendString(dst, o.SID)
+	dst = rawjson.AppendString(dst, o.SID)
 	dst = append(dst, `,"upgrades":[],"pingInterval":`...)
 	dst = strconv.AppendInt(dst, o.PingInterval.Milliseconds(), 10)
 	dst = append(dst, `,"pingTimeout":`...)
@@ -40,10 +40,10 @@ func AppendOpen(dst []byte, o Open) []byte {
 // which turns off connection state recovery for this client.
 func AppendConnect(dst []byte, sid, pid string) []byte {
 	dst = append(dst, `40{"sid":`...)
-	dst = jsontext.AppendString(dst, sid)
+	dst = rawjson.AppendString(dst, sid)
 	if pid != "" {
 		dst = append(dst, `,"pid":`...)
-		dst = jsontext.AppendString(dst, pid)
+		dst = rawjson.AppendString(dst, pid)
 	}
 	return append(dst, '}')
 }
@@ -56,7 +56,7 @@ func AppendConnectError(dst []byte, namespace, message string) []byte {
 		dst = append(dst, ',')
 	}
 	dst = append(dst, `{"message":`...)
-	dst = jsontext.AppendString(dst, message)
+	dst = rawjson.AppendString(dst, message)
 	return append(dst, '}')
 }
 
@@ -69,14 +69,14 @@ func AppendEvent(dst []byte, name string, payload json.RawMessage) []byte {
 // empty. The offset becomes the last argument of the event.
 func AppendEventOffset(dst []byte, name string, payload json.RawMessage, offset string) []byte {
 	dst = append(dst, "42["...)
-	dst = jsontext.AppendString(dst, name)
+	dst = rawjson.AppendString(dst, name)
 	if len(payload) > 0 {
 		dst = append(dst, ',')
 		dst = append(dst, payload...)
 	}
 	if offset != "" {
 		dst = append(dst, ',')
-		dst = jsontext.AppendString(dst, offset)
+		dst = rawjson.AppendString(dst, offset)
 	}
 	return append(dst, ']')
 }

@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"fmt"
 	"math"
+	"net/mail"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 
-	"github.com/go-playground/validator/v10"
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -19,12 +19,17 @@ import (
 // maxEmail is the highest number of bytes in an email address (RFC 5321, section 4.5.3.1.3).
 const maxEmail = 254
 
-var emailValidator = validator.New()
+// bareEmail excludes what mail.ParseAddress accepts beyond name@example.org: display names, comments, IP addresses and
+// hosts without a top-level domain.
+var bareEmail = regexp.MustCompile(`(?i)^(".*"|[^ "(<]+)@([^[:punct:] ]+(-+[^[:punct:] ]+)*\.)+([^[:punct:] \d]+|xn--[a-z\d-]+)$`)
 
 func isEmail(v jsonValue) bool {
-	isInvisible := func(r rune) bool { return !unicode.IsPrint(r) } // the validator accepts U+200B, for instance
-	return v.Type == gjson.String && len(v.Str) <= maxEmail && !strings.ContainsFunc(v.Str, isInvisible) &&
-		emailValidator.Var(v.Str, "email") == nil
+	isInvisible := func(r rune) bool { return !unicode.IsPrint(r) } // net/mail accepts U+200B, for instance
+	if v.Type != gjson.String || len(v.Str) > maxEmail || strings.ContainsFunc(v.Str, isInvisible) {
+		return false
+	}
+	_, err := mail.ParseAddress(v.Str)
+	return err == nil && bareEmail.MatchString(v.Str)
 }
 
 // isUUID reports whether a value is a UUID of RFC 9562: its version and variant are valid, or its digits are all 0 or

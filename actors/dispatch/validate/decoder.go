@@ -224,7 +224,7 @@ func (f *field) convert(v jsonValue, errs *requestErrors) (converted jsonValue, 
 		return v, false
 	case f.rules.pathID && !isID(v): // unlike pathUUID, no error: the field keeps the zero id, which matches nothing
 		return v, false
-	case f.rules.queryUUID && isBlank(v): // an id in the query is optional
+	case (f.rules.queryUUID || f.rules.optionalBlank && f.query != "") && isBlank(v): // an empty parameter counts as a missing one
 		return v, false
 	case f.rules.queryUUID && !isID(v):
 		errs.parameter = protocol.ErrBadUUIDInQuery

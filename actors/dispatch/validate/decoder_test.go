@@ -2,6 +2,7 @@ package validate
 
 import (
 	"encoding/json"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -47,6 +48,23 @@ func FuzzDecode(f *testing.F) {
 			t.Fatalf("a valid command contains a NUL: %s", b)
 		}
 	})
+}
+
+// Forms and generated clients send a parameter without a value instead of leaving it out.
+func TestOptionalParametersMayBeEmpty(t *testing.T) {
+	for _, op := range protocol.Operations() {
+		d := NewDecoder(op)
+		for _, field := range d.fields {
+			if field.query == "" || !field.rules.optionalBlank {
+				continue
+			}
+			var errs requestErrors
+			dst := reflect.New(d.command).Elem().Field(d.reqField).Field(field.index)
+			if field.decode(textValue(""), dst, &errs); errs.parameter != nil || errs.fields != nil || !dst.IsZero() {
+				t.Errorf("%s with an empty %s: got %v and the errors %+v", op.Name, field.query, dst, errs)
+			}
+		}
+	}
 }
 
 func BenchmarkDecodeSend(b *testing.B) {

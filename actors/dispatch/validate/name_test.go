@@ -89,6 +89,10 @@ func TestCharactersOfNames(t *testing.T) {
 		{&protocol.UserRegister.Operation, "username", [2][]string{
 			{"mara.lopez", "M.a.r-a_", ".mara"}, {"mara.", ".", "..", "mara..lopez", "Mara López", "田中", "mara@example.org", "a/b"},
 		}},
+		{&protocol.UserRegister.Operation, "email", [2][]string{
+			{"a@b.co", "o'neil+chat@mail.my-host.org", "jörg@müller.de", "a@xn--e1afmkfd.xn--p1ai", `"a b"@example.org`},
+			{"a@b.org1", "a@localhost", "a@[10.0.0.1]", "a..b@c.org", "a@b..org", "a@-b.org", "a@b.org,c@d.org", "A <a@b.org>"},
+		}},
 	} {
 		fields := NewDecoder(row.op).fields
 		f := &fields[slices.IndexFunc(fields, func(f field) bool { return f.name == row.field })]

@@ -15,11 +15,8 @@ var unappliedFields = map[*protocol.Operation][]unapplied.Field{
 
 	&protocol.InstanceUpdate.Operation: {{Name: "encryptedDms", Restricts: unapplied.IsOn, Feature: "encrypted DMs"}},
 	&protocol.AppearanceUpdate.Operation: {
-		{Name: "loadRemoteContent", Restricts: unapplied.IsOff, Feature: "turning off content from other sites"},
 		{Name: "keepVoiceOutOfReplays", Restricts: unapplied.IsOn, Feature: "keeping your voice out of others' replays"},
 	},
-	// The same seconds of the recording can show something that its user has cut out of the snapshot.
-	&protocol.ReplayCapture.Operation: {{Name: "snapshotId", Restricts: unapplied.IsSet, Feature: "clips of a snapshot"}},
 }
 
 // unappliedFailures returns an error if a body asks for one of the restrictions.

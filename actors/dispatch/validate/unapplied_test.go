@@ -19,9 +19,7 @@ func TestRestrictionsAreNotIgnored(t *testing.T) {
 		{&protocol.DirectSend.Operation, text + `"directMessageGroupId":` + id, "sealed", `""`, `"AAAA"`},
 		{&protocol.MessageEdit.Operation, text + `"replyToId":null,"id":` + id, "sealed", `null`, `"AAAA"`},
 		{&protocol.InstanceUpdate.Operation, `"name":"Nest","deviceLinkSignIn":false`, "encryptedDms", `false`, `true`},
-		{&protocol.AppearanceUpdate.Operation, `"themeMode":"dark","matchSystem":true`, "loadRemoteContent", `true`, `false`},
 		{&protocol.AppearanceUpdate.Operation, `"loadRemoteContent":null`, "keepVoiceOutOfReplays", `false`, `true`},
-		{&protocol.ReplayCapture.Operation, `"destination":"library","name":"Goal"`, "snapshotId", `null`, id},
 	} {
 		decode := func(value string) *protocol.Error {
 			body := json.RawMessage(`{` + c.form + `,"` + c.field + `":` + value + `}`)

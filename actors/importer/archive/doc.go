@@ -5,7 +5,7 @@
 // of files, not on their sizes: Elements and Lines return one value at a time.
 //
 // Ordinary variants of an export work: names that differ in case or in Unicode normalisation, the files
-// that macOS and Windows add, and a byte order mark at the beginning of a text.
+// that macOS and Windows add, and texts in UTF-8 or UTF-16 with a byte order mark.
 //
 // # Concurrency
 //

@@ -6,6 +6,9 @@ import (
 	"fmt"
 	"io"
 	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // MaxValue is the size of the largest value that Elements and Lines return, in bytes. It is high, because one line of
@@ -17,6 +20,11 @@ var ErrTooLong = fmt.Errorf("it is larger than %d MB", MaxValue>>20)
 
 // ErrNoList is the error for a text that is not a list in JSON.
 var ErrNoList = errors.New("it is not a list in JSON")
+
+// newTextReader reads UTF-8, or what a byte order mark declares: people save exports again with editors.
+func newTextReader(r io.Reader) *bufio.Reader {
+	return bufio.NewReaderSize(transform.NewReader(r, unicode.BOMOverride(transform.Nop)), 1<<16)
+}
 
 // Elements reads the elements of a JSON array one at a time. It only finds where each element ends, and leaves
 // validation to the caller. So an invalid element does not affect the others.
@@ -30,7 +38,7 @@ type Elements struct {
 
 // NewElements returns a reader of a list.
 func NewElements(r io.Reader) *Elements {
-	return &Elements{r: bufio.NewReaderSize(r, 1<<16), limit: MaxValue}
+	return &Elements{r: newTextReader(r), limit: MaxValue}
 }
 
 // Count returns how many elements were read: the number of the last one, beginning with 1.
@@ -40,7 +48,7 @@ func (e *Elements) Count() int { return e.count }
 // caller can continue after ErrTooLong, but not after any other error.
 func (e *Elements) Next() ([]byte, error) {
 	if !e.inList {
-		c, err := e.skip(blanks + "\ufeff") // also skips the three bytes of a byte order mark
+		c, err := e.skip(blanks)
 		switch {
 		case err != nil && !errors.Is(err, io.EOF):
 			return nil, err
@@ -147,7 +155,7 @@ type Lines struct {
 }
 
 // NewLines returns a reader of lines.
-func NewLines(r io.Reader) *Lines { return &Lines{r: bufio.NewReaderSize(r, 1<<16), limit: MaxValue} }
+func NewLines(r io.Reader) *Lines { return &Lines{r: newTextReader(r), limit: MaxValue} }
 
 // Count returns how many lines were read: the number of the last one, beginning with 1.
 func (l *Lines) Count() int { return l.count }

@@ -36,6 +36,7 @@ func TestElements(t *testing.T) {
 		err        error
 	}{
 		{"\ufeff [ ]", "", io.EOF},
+		{"\xff\xfe[\x00\"\x00\xfc\x00\"\x00]\x00", `"ü"`, io.EOF},
 		{`[{"a":"}]\"["}, {"b":[1,{}]} ,3,"x" , null]`, `{"a":"}]\"["}|{"b":[1,{}]}|3|"x" |null`, io.EOF},
 		{`[{"a":1}{"b":2}]`, `{"a":1}|{"b":2}`, io.EOF},                 // a comma is missing
 		{`[{"a":bad},{"b":2}]`, `{"a":bad}|{"b":2}`, io.EOF},            // only the first is damaged

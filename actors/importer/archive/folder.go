@@ -22,8 +22,8 @@ func IsJSON(name string) bool {
 		return false
 	}
 	defer file.Close()
-	head, _ := io.ReadAll(io.LimitReader(file, 4096)) // whoever reads the file next reports an error
-	head = bytes.TrimSpace(bytes.TrimPrefix(head, []byte("\ufeff")))
+	head, _ := io.ReadAll(io.LimitReader(newTextReader(file), 4096)) // the next reader of the file reports an error
+	head = bytes.TrimSpace(head)
 	return bytes.HasPrefix(head, []byte("{")) || bytes.HasPrefix(head, []byte("["))
 }
 

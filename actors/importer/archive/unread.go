@@ -55,7 +55,7 @@ func (u *UnreadFields) Report(out importer.Output, location string, kind importe
 		return
 	}
 	var paths []string
-	u.find(gjson.Parse(strings.TrimPrefix(string(data), "\ufeff")), reflect.TypeOf(to), nil, &paths)
+	u.find(gjson.ParseBytes(data), reflect.TypeOf(to), nil, &paths)
 	for _, path := range paths {
 		out.LeaveOut(location, KindField, "the field "+path+" of "+string(kind)+" is not imported")
 	}

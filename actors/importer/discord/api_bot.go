@@ -37,7 +37,7 @@ var botToken = regexp.MustCompile(`^(?i:Bot )?([\w-]+\.[\w-]+\.[\w-]+)$`)
 
 // client always presents the token as a bot's, so Discord refuses that of a user.
 func (r Reader) client(token string, window time.Duration) (*rest.Client, error) {
-	found := botToken.FindStringSubmatch(strings.Trim(token, " \t\r\n\"'\ufeff"))
+	found := botToken.FindStringSubmatch(strings.Trim(token, " \t\r\n\"'"))
 	if found == nil {
 		return nil, protocol.ErrDiscordToken
 	}

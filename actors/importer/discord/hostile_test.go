@@ -149,7 +149,11 @@ func TestEncodings(t *testing.T) {
 	}
 	for name, text := range map[string]string{"UTF-8 with mark": "\ufeff" + whole, "UTF-16": utf16, "Windows-1252": windows, "CRLF": strings.ReplaceAll(whole, "\n", "\r\n")} {
 		r := read(t, writeFolder(t, map[string]string{"general.json": text}), Options{})
-		r.wantReports(t)
+		if name != "Windows-1252" {
+			r.wantReports(t)
+		} else if len(r.reports) != 1 || !strings.Contains(r.reports[0], "read as Windows-1252") {
+			t.Errorf("reports: %v", r.reports)
+		}
 		if got := r.text("1200000000000001000"); got != "Grüße" {
 			t.Errorf("%s: %q", name, got)
 		}

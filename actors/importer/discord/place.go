@@ -153,7 +153,7 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 func (e *Export) destinationChannel(p *place) importer.Channel {
 	c := importer.Channel{
 		Key: p.destination(), Community: importer.Key(p.guild.ID), Voice: p.isVoice(),
-		Private: e.isPrivate(p), CreatedAt: timeOf(string(p.destination())),
+		Private: e.isPrivate(p), MayBePublic: e.isPrivate(p) && !p.isPrivateThread(), CreatedAt: timeOf(string(p.destination())),
 	}
 	if p.parent == "" {
 		topic := e.newText(nil /* mentioned users */)

@@ -9,10 +9,9 @@ import (
 	"regexp"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
-
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/protocol/charsets"
 	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
@@ -154,11 +153,8 @@ func (c *countingReader) Read(p []byte) (int, error) {
 // decode decodes a message. Fields with wrong types are reported and stay empty.
 func (r *placeReader) decode(raw []byte) (*message, error) {
 	if !utf8.Valid(raw) {
-		if isWindows1252(raw) {
-			raw, _ = charmap.Windows1252.NewDecoder().Bytes(raw)
-		} else { // the JSON decoder below replaces the invalid bytes with U+FFFD
-			r.reportRepair(idOf(raw), "it has characters that are not valid UTF-8: they were replaced")
-		}
+		raw = charsets.Decode(raw, "text/plain; charset=windows-1252") // a few damaged bytes leave the rest UTF-8
+		r.reportRepair(idOf(raw), "it is not valid UTF-8: it was repaired, or read as Windows-1252")
 	}
 	m := &message{}
 	wrongField, err := loosejson.Decode(raw, m)
@@ -176,19 +172,6 @@ func (r *placeReader) decode(raw []byte) (*message, error) {
 }
 
 var errNoID = errors.New("it has no valid id")
-
-// isWindows1252 guesses whether an editor has saved a text in Windows-1252. Call it only for text that is not valid
-// UTF-8. If the text contains any valid multi-byte UTF-8 character, it is taken for damaged UTF-8 instead.
-func isWindows1252(raw []byte) bool {
-	for len(raw) > 0 {
-		_, size := utf8.DecodeRune(raw)
-		if size > 1 {
-			return false
-		}
-		raw = raw[size:]
-	}
-	return true
-}
 
 var firstID = regexp.MustCompile(`"id"\s*:\s*"([^"]*)"`)
 

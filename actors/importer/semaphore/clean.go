@@ -190,7 +190,13 @@ const maxUsername = 32
 // passwordHash is the check for the bcrypt hash of a password. It replaces an unusable hash by "", which matches no
 // password. A hash with a cost above 14 is unusable too, because each login would keep a processor busy for seconds.
 func passwordHash(v value) *string {
-	if v.text != nil && usableHash.MatchString(*v.text) {
+	switch {
+	case v.text == nil: // reportLockedOut reports the account unless it has single sign-on
+		return new("")
+	case v.source.dropsPasswords():
+		v.change("password login was off on the old server, but this server keeps its own settings: the password is left out")
+		return new("")
+	case usableHash.MatchString(*v.text):
 		return v.text
 	}
 	v.change("its password is not usable: rookery user reset-password prints a link for a new one")
@@ -256,6 +262,20 @@ func oneOfOrRefuse(words ...string) check {
 	}
 }
 
+// hexColor is the check for a color such as #2ecc71. An invalid color becomes NULL.
+func hexColor(v value) *string {
+	if v.text == nil {
+		return nil
+	}
+	if color := strings.ToLower(*v.text); validColor.MatchString(color) {
+		return &color
+	}
+	v.change("a color is not valid: left empty")
+	return nil
+}
+
+var validColor = regexp.MustCompile(`^#[0-9a-f]{6}$`)
+
 // timeOfDay is the check for a time such as 22:00. An invalid time becomes NULL.
 func timeOfDay(v value) *string {
 	if v.text == nil {
@@ -317,6 +337,8 @@ func parseList(text *string) []string {
 
 func formatList(words []string) *string { return new("{" + strings.Join(words, ",") + "}") }
 
+const ownerDemoted = "this instance has other owners: it is an ordinary user here (see rookery user make-owner)"
+
 // instanceRole is the check for the role of a user in the whole instance: owner or ordinary user. An owner of the old
 // server stays an owner only if this instance has no owners of its own.
 func instanceRole(v value) *string {
@@ -324,7 +346,7 @@ func instanceRole(v value) *string {
 		return new(protocol.RoleUser)
 	}
 	if v.source.hasOtherOwners {
-		v.change("this instance has other owners: it is an ordinary user here (see rookery user make-owner)")
+		v.change(ownerDemoted)
 		return new(protocol.RoleUser)
 	}
 	return v.text

@@ -100,7 +100,8 @@ func (s *source) copyFiles(ctx context.Context, to *importer.Store) error {
 		return err
 	}
 	done := int64(0)
-	return s.readBatches(ctx, s.selectTable(fileTable, "deletedAt"), batchFiles, func(rows [][]*string) error {
+	sql := s.selectTable(fileTable, "deletedAt") + ` WHERE NOT ` + isEncryptedFile("t")
+	return s.readBatches(ctx, sql, batchFiles, func(rows [][]*string) error {
 		batch := importer.Rows{Table: fileTable.into}
 		for _, values := range rows {
 			if deletedAt := values[len(values)-1]; deletedAt != nil { // selectTable puts the extra column last

@@ -27,6 +27,7 @@ var logins = table{name: "RefreshToken", kind: kindLogin, into: importdb.Logins,
 	// consumed_at: when the token was exchanged for a new one
 	{`(CASE WHEN t.consumed THEN coalesce(t."consumedAt", t."createdAt") END)`, pastTimeOrNull},
 	{"deviceName", textUpTo(maxAgent)}, {"userAgent", textUpTo(maxAgent)}, {"ipAddress", textUpTo(maxName)},
+	{"deviceId", foreignKey},
 }}
 
 // tokenHash is the check that fills the column for the hash of a token. It gets the id of the token, and returns a

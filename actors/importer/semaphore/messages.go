@@ -39,7 +39,7 @@ func (s *source) selectMessages() string {
 	return `SELECT ` + s.columnList("Message", messageColumns...) + `,
 		(` + selectSpans + `)::text, ` + s.columnList("Message", s.selectWebhookName()) + `
 		FROM (
-			SELECT m.* FROM "Message" m LEFT JOIN "Message" p ON p.id = m."parentMessageId"
+			SELECT m.* FROM "Message" m LEFT JOIN "Message" p ON p.id = m."parentMessageId" WHERE NOT ` + s.isEncrypted("m") + `
 			ORDER BY m."channelId", m."directMessageGroupId", greatest(m."sentAt", p."sentAt"), p.id IS NOT NULL, m.id OFFSET 0
 		) AS t`
 }

@@ -34,10 +34,10 @@ const (
 
 // channelOverwrites is a channel of the source with its overwrites.
 type channelOverwrites struct {
-	sourceID, title, preset string
-	isPrivate               bool
-	list                    []protocol.Override
-	losses                  []string
+	sourceID, name, title, preset string
+	isPrivate                     bool
+	list                          []protocol.Override
+	losses                        []string
 }
 
 // opensPrivateChannels reports whether the source has the same rule as this server: roles that are allowed to see a private channel
@@ -52,6 +52,9 @@ func (s *source) copyOverwrites(ctx context.Context, to *importer.Store) error {
 	finish := func() error {
 		if current == nil {
 			return nil
+		}
+		if err := s.followOverwrites(ctx, to, current); err != nil {
+			return err
 		}
 		err := s.storeOverwrites(ctx, to, current)
 		if len(current.losses) > 0 {
@@ -72,6 +75,7 @@ func (s *source) copyOverwrites(ctx context.Context, to *importer.Store) error {
 					return err
 				}
 				current = &channelOverwrites{sourceID: text(0), title: fmt.Sprintf("the channel %q of %q", text(1), text(2)), preset: text(3)}
+				current.name = text(1)
 				current.isPrivate = text(10) == "true"
 			}
 			if hasOverwrite := values[4] != nil; hasOverwrite {
@@ -86,10 +90,10 @@ func (s *source) copyOverwrites(ctx context.Context, to *importer.Store) error {
 	if err := finish(); err != nil {
 		return err
 	}
-	return to.SettleLists(ctx, importdb.Lists{DespiteOverride: s.opensPrivateChannels()})
+	return to.SettleLists(ctx, importdb.Lists{DespiteOverride: s.opensPrivateChannels(), OfAllRuns: s.whyWithheld == ""})
 }
 
-// selectOverwrites returns a query for the channels that have overwrites or a preset, with a row for each overwrite. That
+// selectOverwrites returns a query for all channels, with a row for each overwrite. That
 // for everyone comes first, then those of roles. If the user of the database may not read the overwrites, it still finds the presets.
 func (s *source) selectOverwrites() string {
 	overwrites, preset := `(SELECT NULL::text AS "channelId")`, `NULL::text`
@@ -109,7 +113,7 @@ func (s *source) selectOverwrites() string {
 	return `SELECT c.id::text, left(c.name, 50), ` + community + `, ` + preset + `, ` +
 		s.columnList(overwriteTable, "channelId", "targetType", "roleId", "userId", "allow", "deny") + `, ` + isPrivate + `
 		FROM "Channel" c LEFT JOIN ` + overwrites + ` t ON t."channelId" = c.id
-		WHERE t."channelId" IS NOT NULL OR ` + preset + ` <> 'NORMAL' ORDER BY 1, 8 NULLS FIRST, 7 NULLS FIRST`
+		ORDER BY 1, 8 NULLS FIRST, 7 NULLS FIRST`
 }
 
 // parseOverwrite converts the columns targetType, roleId, userId, allow and deny.
@@ -156,6 +160,17 @@ func (c *channelOverwrites) add(given protocol.Override) {
 	c.list = append(c.list, o)
 }
 
+func (c *channelOverwrites) validPreset() string {
+	known := []string{protocol.PresetNormal, protocol.PresetReadOnly, protocol.PresetAnnouncement, protocol.PresetModsOnly}
+	switch {
+	case rules.NewOverrides(c.list) == nil:
+		return protocol.PresetNormal
+	case slices.Contains(known, c.preset):
+		return c.preset
+	}
+	return protocol.PresetCustom
+}
+
 // storeOverwrites stores the overrides of a channel, unless an earlier import or a user has given it some. It adds to c.losses.
 func (s *source) storeOverwrites(ctx context.Context, to *importer.Store, c *channelOverwrites) error {
 	if rules.NewOverrides(c.list) == nil {
@@ -164,9 +179,7 @@ func (s *source) storeOverwrites(ctx context.Context, to *importer.Store, c *cha
 		}
 		return nil
 	}
-	if !slices.Contains([]string{protocol.PresetNormal, protocol.PresetReadOnly, protocol.PresetAnnouncement, protocol.PresetModsOnly}, c.preset) {
-		c.preset = protocol.PresetCustom
-	}
+	c.preset = c.validPreset()
 	channel := protocol.ChannelID(s.idOf(c.sourceID))
 	row := &importer.Row{Location: locationOf("Channel", &c.sourceID), Kind: kindOverwrite}
 	row.Values = []*string{new(channel.String()), &c.preset}

@@ -11,6 +11,7 @@ import (
 const (
 	kindPosition importer.Kind = "positions of roles"
 	kindSplits   importer.Kind = "newer permissions of roles"
+	kindStyle    importer.Kind = "colors and headings of roles"
 )
 
 // readActions finds out which actions the source knows. A role that lacks one of these must not get it from its parent.
@@ -40,6 +41,12 @@ func (s *source) roleSettings() (list []table) {
 		list = append(list, table{
 			name: "Role", kind: kindSplits, into: importdb.RoleSplits, where: `t."communityId" IS NOT NULL`,
 			columns: []column{{"actions", olderActions}, {"actions", grantedSplits}, {"actions", withheldSplits}},
+		})
+	}
+	if s.columns["Role"]["hoist"] {
+		list = append(list, table{
+			name: "Role", kind: kindStyle, into: importdb.RoleStyles, where: `t."communityId" IS NOT NULL`,
+			columns: []column{{"colour", hexColor}, {"hoist", boolOrDefault(false)}},
 		})
 	}
 	return list

@@ -71,13 +71,9 @@ func (s *source) selectTable(tbl table, extraColumns ...string) string {
 
 // copyTable returns the step that copies a table.
 func (s *source) copyTable(tbl table) func(context.Context, *importer.Store) error {
-	return func(ctx context.Context, to *importer.Store) (err error) {
-		// The checks read s.hasOtherOwners: if this instance has its own owners, imported owners become ordinary users.
-		s.hasOtherOwners = s.cfg.WithoutStaff
-		if to.Import != nil && !s.hasOtherOwners { // a dry run may have no database
-			if s.hasOtherOwners, err = to.Import.HasOtherOwners(ctx); err != nil {
-				return err
-			}
+	return func(ctx context.Context, to *importer.Store) error {
+		if err := s.readOwners(ctx, to); err != nil {
+			return err
 		}
 		sql := s.selectTable(tbl)
 		if tbl.where != "" {
@@ -88,11 +84,14 @@ func (s *source) copyTable(tbl table) func(context.Context, *importer.Store) err
 		}
 		done := int64(0)
 		return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
-			batch := importer.Rows{Table: tbl.into}
+			batch := importer.Rows{Table: s.destination(tbl)}
 			for _, values := range rows {
 				if r := s.checkRow(tbl, to, values); r != nil {
 					batch.Rows = append(batch.Rows, r)
 				}
+			}
+			if err := s.follow(ctx, to, tbl, batch.Rows); err != nil {
+				return err
 			}
 			err := to.Do(ctx, func(tx pgx.Tx) error {
 				if tbl.before != nil {
@@ -107,6 +106,15 @@ func (s *source) copyTable(tbl table) func(context.Context, *importer.Store) err
 			return err
 		})
 	}
+}
+
+// readOwners sets s.hasOtherOwners, which the checks read.
+func (s *source) readOwners(ctx context.Context, to *importer.Store) (err error) {
+	s.hasOtherOwners = s.cfg.WithoutStaff
+	if to.Import != nil && !s.hasOtherOwners { // a dry run may have no database
+		s.hasOtherOwners, err = to.Import.HasOtherOwners(ctx)
+	}
+	return err
 }
 
 // checkRow runs the checks on a row of the source. values has the id, followed by tbl.columns. If the row cannot be

@@ -47,6 +47,10 @@ func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
 	})
 }
 
+// hasMemberInvites reports whether the source lets members who may invite into a community also invite people without an account.
+// The rule has no column of its own. It came with version 0.8, like this one.
+func (s *source) hasMemberInvites() bool { return s.columns["RefreshToken"]["clientType"] }
+
 // replaceInstance stores the settings in r. r.Values has the id, followed by the columns of settingsTable.
 func (s *source) replaceInstance(ctx context.Context, to *importer.Store, r *importer.Row) error {
 	v := r.Values
@@ -64,7 +68,7 @@ func (s *source) replaceInstance(ctx context.Context, to *importer.Store, r *imp
 	settings := importdb.Instance{
 		ID: s.idOf(*id), Name: *name, Description: description, RegistrationMode: *registrationMode,
 		CreatedAt: *parseCheckedTime(createdAt), UpdatedAt: *parseCheckedTime(updatedAt),
-		DefaultQuota: quota, MaxFileSize: size,
+		DefaultQuota: quota, MaxFileSize: size, MemberInvites: s.hasMemberInvites(), RequiresSSO: s.passwordsAreOff,
 	}
 	if vapidPublic != nil && vapidPrivate != nil { // one key alone is useless
 		settings.VapidPublic, settings.VapidPrivate, settings.VapidSubject = vapidPublic, vapidPrivate, vapidSubject

@@ -41,8 +41,16 @@ type source struct {
 	now     protocol.Instant           // the time of the import, by the clock of the source database
 	origin  string                     // identifies the old server, such as "semaphore/<its id>"
 
-	hasOtherOwners bool // this instance has owners of its own: those of the old server become ordinary users
+	passwordsAreOff bool // the old server allows only single sign-on
+	hasOtherOwners  bool // this instance has owners of its own: those of the old server become ordinary users
+
+	isRepeated   bool   // an earlier import has stored rows of the old server
+	whyWithheld  string // why changes and deletions on the old server aren't applied; empty: they are
+	hasOldSchema bool   // see importdb.ErrOldSchema
 }
+
+// unknownOrigin is shared by all databases without settings.
+const unknownOrigin = "semaphore/unknown"
 
 // FilesError is the error of Open if Config.Files cannot be opened.
 type FilesError struct{ error }
@@ -123,6 +131,9 @@ func (s *source) connect(ctx context.Context) error {
 	if err := s.readColumns(ctx); err != nil {
 		return err
 	}
+	if err := s.readPasswordLogin(ctx); err != nil {
+		return err
+	}
 	return s.readActions(ctx)
 }
 
@@ -187,7 +198,11 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 	if s.files != nil {
 		job.Damage = s.files.Damage
 	}
+	job.Notes = append(job.Notes, s.passwordNotes()...)
 	var err error
+	if job.Warning, err = s.versionWarning(ctx); err != nil {
+		return job, err
+	}
 	job.Communities, err = s.communityNames(ctx)
 	return job, err
 }

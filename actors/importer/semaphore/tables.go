@@ -70,13 +70,19 @@ type step struct {
 // once, because users may have deleted their pictures on this instance in the meantime.
 func (s *source) steps() []step {
 	const repeats, runsOnce = true, false
-	list := []step{{"settings", "InstanceSettings", kindSettings, s.copySettings, repeats}}
+	list := []step{
+		{ageStep, "User", "", s.checkAge, repeats},
+		{"settings", "InstanceSettings", kindSettings, s.copySettings, repeats},
+		{"changed settings", "InstanceSettings", "", s.followOnly(followedSettings), repeats},
+	}
 	addTables := func(tables []table) {
 		for _, t := range tables {
-			list = append(list, step{string(t.kind), t.name, t.kind, s.copyTable(t), repeats})
+			list = append(list, step{string(t.kind), t.name, t.kind, s.copyTable(s.withoutEncrypted(t)), repeats})
 		}
 	}
-	addTables(people)
+	addTables(people[:1]) // the users, so that a deleted owner has a successor
+	list = append(list, step{"deletions", "User", "", s.removeDeleted, repeats})
+	addTables(people[1:])
 	if s.columns[timeZones.name]["dndTimezone"] {
 		list = append(list, step{string(kindTimeZone), timeZones.name, "", s.copyTable(timeZones), repeats})
 	}
@@ -85,19 +91,27 @@ func (s *source) steps() []step {
 		list = append(list, step{string(t.kind), t.name, "", s.copyTable(t), repeats})
 	}
 	list = append(list, step{string(kindOverwrite), "Channel", "", s.copyOverwrites, repeats})
+	list = append(list, step{string(kindProvider), providerTable, kindProvider, s.copyProvider, repeats})
+	addTables([]table{identities, dictionaryWords})
 	addTables(invites)
 	addTables(conversations)
 	list = append(list,
+		step{"reload", "User", "", s.reload, repeats},
 		step{"messages", "Message", importer.KindMessage, s.copyMessages, repeats},
+		step{"pins", "Message", "", s.copyTable(s.pins()), repeats},
 		step{"files", "File", importer.KindFile, s.copyFiles, repeats})
 	addTables([]table{customEmoji, sounds, webhooks})
 	addTables(aboutMessages)
 	return append(list,
 		step{"pictures of users", "User", "", s.linkUsers, runsOnce},
 		step{"pictures of communities", "Community", "", s.linkCommunities, runsOnce},
+		step{"changed pictures of users", "User", "", s.followOnly(userPictures), repeats},
+		step{"changed pictures of communities", "Community", "", s.followOnly(communityPictures), repeats},
 		step{"logins", "RefreshToken", kindLogin, s.copyLogins, repeats},
 		step{"push subscriptions", "PushSubscription", kindPush, s.copyTable(pushSubscriptions), repeats},
 		step{"recordings", "EgressSession", kindRecording, s.leaveOutRecordings, repeats},
+		step{"accounts without a password", "User", "", s.reportLockedOut, repeats},
+		step{"features", "User", "", s.reportLosses, repeats},
 		step{"unknown tables and columns", "User", "", s.reportUnknown, repeats},
 		step{"other files", "File", "", s.reportUnusedFiles, repeats},
 		step{"search index", "Message", "", importer.UpdateSearch, repeats})
@@ -137,13 +151,16 @@ var people = []table{
 		{"userId", foreignKey}, {"themeMode", nameOrDefault(maxName, "dark")},
 		{"accentColor", nameOrDefault(maxName, "blue")}, {"intensity", nameOrDefault(maxName, "minimal")},
 		{"createdAt", pastTime}, {"updatedAt", pastTime},
+		{"baseColor", hexColor}, {"matchSystem", boolOrDefault(false)}, {"loadRemoteContent", boolOrDefault(true)},
+		{"darkTheme", textUpTo(maxName)}, {"lightTheme", textUpTo(maxName)},
+		{"customDark", customLook}, {"customLight", customLook},
 	}},
 	{name: "UserNotificationSettings", kind: kindNotifySettings, into: importdb.NotificationSettings, columns: []column{
 		{"userId", foreignKey}, {"desktopEnabled", boolOrDefault(true)}, {"playSound", boolOrDefault(true)},
 		{"soundType", oneOfOrFirst("default", "mention", "dm")}, {"doNotDisturb", boolOrDefault(false)},
 		{"dndStartTime", timeOfDay}, {"dndEndTime", timeOfDay},
 		{"defaultChannelLevel", oneOfOrFirst("mentions", "all", "none")}, {"dmNotifications", boolOrDefault(true)},
-		{"createdAt", pastTime}, {"updatedAt", pastTime},
+		{"createdAt", pastTime}, {"updatedAt", pastTime}, {"friendRequestNotifications", boolOrDefault(true)},
 	}},
 	{name: "UserBlock", kind: kindBlock, into: importdb.Blocks, columns: []column{
 		{"blockerId", foreignKey}, {"blockedId", foreignKey}, {"createdAt", pastTime},
@@ -280,13 +297,13 @@ var aboutMessages = []table{
 	{name: "ReplayClip", kind: kindClip, into: importdb.Clips, columns: []column{
 		{"userId", foreignKey}, {"fileId", foreignKey}, {"channelId", foreignKey},
 		{"durationSeconds", intInRange(0, math.MaxInt32, 0)}, {"isPublic", boolOrDefault(false)},
-		{"capturedAt", pastTime},
+		{"capturedAt", pastTime}, {"name", textUpTo(100)},
 	}},
 }
 
 var pushSubscriptions = table{name: "PushSubscription", kind: kindPush, into: importdb.PushSubscriptions, columns: []column{
 	{"userId", foreignKey}, {"endpoint", pushEndpoint}, {"keys", jsonObject(maxObject)},
-	{"userAgent", textUpTo(maxAgent)}, {"createdAt", pastTime}, {"updatedAt", pastTime},
+	{"userAgent", textUpTo(maxAgent)}, {"createdAt", pastTime}, {"updatedAt", pastTime}, {"sessionId", foreignKey},
 }}
 
 // freeRoleNames lets imported instance-wide roles keep their names. It deletes the roles of this instance that have the

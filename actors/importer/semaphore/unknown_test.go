@@ -86,11 +86,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 func TestAllColumnsAreKnown(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
-	cfg, err := pgx.ParseConfig(semaphoretest.Database(t, "password"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := &source{cfg: Config{Database: cfg}, columns: map[string]map[string]bool{}}
+	s := &source{cfg: Config{Database: newestVersion(t).old.Config()}, columns: map[string]map[string]bool{}}
 	defer s.close()
 	if err := s.connect(t.Context()); err != nil {
 		t.Fatal(err)

@@ -63,7 +63,9 @@ func (p *publisher) connect(ctx context.Context) error {
 	}
 	connection, onDisconnected := context.WithCancel(context.Background())
 	// The SDK would reconnect to the same address, but a media server gets another when it restarts, and calls move.
-	p.room = lksdk.NewRoom(&lksdk.RoomCallback{OnDisconnected: onDisconnected, OnReconnecting: onDisconnected})
+	p.room = lksdk.NewRoom(&lksdk.RoomCallback{
+		OnDisconnected: onDisconnected, OnReconnecting: onDisconnected, OnSignalReconnecting: onDisconnected,
+	})
 	p.disconnected, p.track = connection.Done(), nil
 	err = p.room.JoinWithContextAndToken(ctx, url, token, lksdk.WithConnectTimeout(connectTimeout), lksdk.WithAutoSubscribe(false))
 	if err == nil {

@@ -1,6 +1,7 @@
 package recorder
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -9,12 +10,14 @@ import (
 	"io/fs"
 	"math"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/media/replay"
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -55,12 +58,16 @@ func checkCutLimits[T any](inProgress map[protocol.UserID]T, user protocol.UserI
 }
 
 // newClip cuts a part from a recording, without storing it. The caller closes the clip.
-func (r *Recorder) newClip(recordingID protocol.AnyID, part protocol.ReplayRange) (*fmp4.Clip, error) {
+func (r *Recorder) newClip(recordingID protocol.AnyID, part protocol.ReplayRange) (clip *fmp4.Clip, err error) {
 	segments, err := r.buffer(recordingID)
 	if err != nil {
 		return nil, err
 	}
-	clip, err := segments.Capture(replay.Range{Last: part.Last, From: part.From, To: part.To})
+	if part.Snapshot != nil {
+		clip, err = r.cutSnapshot(recordingID, part)
+	} else {
+		clip, err = segments.Capture(replay.Range{Last: part.Last, From: part.From, To: part.To})
+	}
 	switch {
 	case errors.Is(err, replay.ErrEmpty):
 		return nil, protocol.ErrReplayNoSegment
@@ -92,9 +99,10 @@ func (r *Recorder) storeClip(ctx context.Context, request *protocol.MakeClip) (*
 		return nil, err
 	}
 	now := protocol.InstantOf(time.Now())
+	stem := cmp.Or(strings.NewReplacer("/", "-", `\`, "-").Replace(request.Name), "replay-"+strconv.FormatInt(int64(now), 10))
 	row := persistence.NewClip{
 		ID: request.ID, User: request.User, Channel: request.Channel, Seconds: int(math.Round(clip.Duration.Seconds())),
-		File: protocol.NewRandomID[protocol.FileID](), Filename: "replay-" + strconv.FormatInt(int64(now), 10) + ".mp4",
+		File: protocol.NewRandomID[protocol.FileID](), Name: request.Name, Filename: filecheck.CleanName(stem + ".mp4"),
 		Size: clip.Size, Checksum: checksum, Storage: r.cfg.Blobs.NewFileStorageType(), Path: path, At: now,
 	}
 	if err := r.cfg.DB.InsertClip(ctx, row); err != nil {

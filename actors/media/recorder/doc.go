@@ -2,8 +2,9 @@
 //
 // Each node has one Recorder. It starts and stops recordings, which are written by package replay or by LiveKit Egress (a
 // separate server). It reports to the user's actor (package recording) when a recording is ready or has ended. It also
-// serves segments, and cuts parts out of recordings: a download is sent to the user, and a clip is stored. Actors and the
-// HTTP server call the Recorder of their own node, which forwards each request to the node that has the recording.
+// serves segments, and cuts parts out of recordings: a download is sent to the user, a clip is stored, and a snapshot is
+// kept for a preview. Actors and the HTTP server call the Recorder of their own node, which forwards each request to the
+// node that has the recording.
 //
 // Messages and log lines call the id of a recording its session, and package persistence calls its row a Replay.
 //

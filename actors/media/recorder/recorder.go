@@ -70,6 +70,9 @@ type Recorder struct {
 
 	downloadsMu sync.Mutex
 	downloads   map[protocol.UserID]*download
+
+	snapshotsMu sync.RWMutex                 // locked after downloadsMu and before mu
+	snapshots   map[protocol.AnyID]*snapshot // by recording
 }
 
 type recording struct {
@@ -96,6 +99,7 @@ func New(cfg Config) *Recorder {
 		cfg: cfg, root: cfg.Dir, requests: make(chan struct{}, maxRequests),
 		running: map[protocol.AnyID]*recording{}, recovered: map[protocol.AnyID]*replay.Buffer{},
 		clipMakers: map[protocol.UserID]bool{}, downloads: map[protocol.UserID]*download{},
+		snapshots: map[protocol.AnyID]*snapshot{},
 	}
 	if cfg.Egress != nil {
 		r.root = cfg.Egress.Dir
@@ -156,6 +160,10 @@ func (r *Recorder) handlerOf(msg any) func() (any, error) {
 		return func() (any, error) { return r.readDownload(m) }
 	case *protocol.CloseReplay:
 		return func() (any, error) { r.closeDownload(m.ID); return &protocol.Done{}, nil }
+	case *protocol.TakeSnapshot:
+		return func() (any, error) { return r.takeSnapshot(m) }
+	case *protocol.ReadSnapshot:
+		return func() (any, error) { return r.readSnapshot(m) }
 	case *protocol.MakeClip:
 		return func() (any, error) { return r.makeClip(m) }
 	case *protocol.SweepRecordings:

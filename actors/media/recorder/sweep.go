@@ -81,7 +81,11 @@ func (r *Recorder) recordingsOnDisk() (ids []protocol.AnyID, err error) {
 	return ids, nil
 }
 
+// deleteDirectory deletes the segments of a recording, including those that its snapshot keeps open.
 func (r *Recorder) deleteDirectory(id protocol.AnyID) {
+	r.snapshotsMu.Lock()
+	r.dropSnapshot(id)
+	r.snapshotsMu.Unlock()
 	if err := os.RemoveAll(r.directory(id)); err != nil {
 		r.cfg.Log.Warn("segments of an ended recording take disk space until the next sweep", "session", id.String(), "error", err)
 	}

@@ -156,6 +156,7 @@ func (s *Participant) callbacks() *lksdk.RoomCallback {
 		}
 	}
 	cb.OnReconnecting = func() { s.reconnecting.Store(true) }
+	cb.OnSignalReconnecting = cb.OnReconnecting // a resume comes first, and its failure ends the tracks
 	cb.OnReconnected = func() { s.reconnecting.Store(false) }
 	cb.OnDisconnectedWithReason = func(reason lksdk.DisconnectionReason) {
 		s.finish(fmt.Errorf("%w: %s", ErrDisconnected, reason))

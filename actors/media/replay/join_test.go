@@ -11,8 +11,9 @@ import (
 )
 
 // joinRoom gives a Participant a room with these participants.
-func joinRoom(s *Participant, others ...*livekit.ParticipantInfo) {
+func joinRoom(t *testing.T, s *Participant, others ...*livekit.ParticipantInfo) {
 	s.room = lksdk.NewRoom(s.callbacks())
+	t.Cleanup(s.room.Disconnect)
 	recorder := &livekit.ParticipantInfo{Sid: "PA_2", Identity: "recorder"}
 	s.room.OnRoomJoined(&livekit.Room{Sid: "RM_1"}, recorder, others, &livekit.ServerInfo{}, nil)
 }
@@ -34,7 +35,7 @@ func TestTrackIsPublishedAgain(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			s := newParticipant(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1"}, func(Event) {})
-			joinRoom(s, sharer(5, screen)...)
+			joinRoom(t, s, sharer(5, screen)...)
 			subscriptions := 0
 			err := s.awaitVideo(t.Context(), func(*lksdk.RemoteTrackPublication) error {
 				if subscriptions++; subscriptions > 1 {
@@ -61,7 +62,7 @@ func TestSoundWithRedundancy(t *testing.T) {
 		{Sid: "TR_2", Type: livekit.TrackType_AUDIO, Source: livekit.TrackSource_SCREEN_SHARE_AUDIO, MimeType: "audio/red"},
 	}}
 	s := newParticipant(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1", Audio: "TR_2"}, func(Event) {})
-	joinRoom(s, sharer)
+	joinRoom(t, s, sharer)
 	if tracks, err := s.awaitTracks(t.Context()); err != nil || len(tracks) != 2 {
 		t.Errorf("%d tracks, %v", len(tracks), err)
 	}
@@ -72,17 +73,19 @@ func TestSoundWithRedundancy(t *testing.T) {
 func TestLostConnectionIsAFailure(t *testing.T) {
 	t.Parallel()
 	sharer := &livekit.ParticipantInfo{Sid: "PA_1", Identity: "ada"}
+	leave := func(room *lksdk.Room) {
+		room.OnParticipantUpdate([]*livekit.ParticipantInfo{{Sid: "PA_1", Identity: "ada", State: livekit.ParticipantInfo_DISCONNECTED}})
+	}
 	for name, row := range map[string]struct {
 		event func(room *lksdk.Room)
 		want  error
 	}{
 		"the connection is lost": {func(room *lksdk.Room) { room.OnRestarting() }, ErrDisconnected},
-		"the participant leaves": {func(room *lksdk.Room) {
-			room.OnParticipantUpdate([]*livekit.ParticipantInfo{{Sid: "PA_1", Identity: "ada", State: livekit.ParticipantInfo_DISCONNECTED}})
-		}, context.Canceled},
+		"the resume fails":       {func(room *lksdk.Room) { room.OnResuming(); leave(room) }, ErrDisconnected},
+		"the participant leaves": {leave, context.Canceled},
 	} {
 		s := newParticipant(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1"}, func(Event) {})
-		joinRoom(s, sharer)
+		joinRoom(t, s, sharer)
 		s.receiving.Store(true)
 		row.event(s.room)
 		<-s.ending.Done()

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"log"
 	"log/slog"
 	"os"
 	"os/exec"
@@ -36,25 +37,10 @@ const (
 	room   = "room"
 )
 
-// TestMain runs the tests. In processes that tests start, it runs as a media server, or as a recorder that a test kills.
+// TestMain runs the tests. In processes that tests start, it runs as a recorder that a test kills.
 func TestMain(m *testing.M) {
 	lksdk.SetLogger(protologger.GetDiscardLogger())
-	switch os.Getenv("ROOKERY_REPLAY_TEST") {
-	case "sfu", "foreign": // a foreign media server has no H.264, so it allows all clients to publish VP8
-		in := bufio.NewReader(os.Stdin)
-		config, err := in.ReadString('\n')
-		if os.Getenv("ROOKERY_REPLAY_TEST") == "foreign" {
-			config = strings.Replace(config, "video/h264", "video/vp8", 1)
-		}
-		if err == nil {
-			err = sfu.Serve(io.MultiReader(strings.NewReader(config), in))
-		}
-		if err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			os.Exit(1)
-		}
-		os.Exit(0)
-	case "recorder":
+	if os.Getenv("ROOKERY_REPLAY_TEST") == "recorder" {
 		_, err := replay.Start(context.Background(), replay.Config{
 			URL: os.Args[1], Key: key, Secret: secret, Dir: os.Args[2], SegmentLength: time.Second,
 		}, replay.Source{Room: room, Identity: "ada", Video: os.Args[3], Audio: os.Args[4]}, func(e replay.Event) { fmt.Println(e.Kind) })
@@ -64,7 +50,10 @@ func TestMain(m *testing.M) {
 		}
 		select {}
 	}
-	os.Exit(m.Run())
+	m.Run()
+	if err := testenv.CheckWatched(); err != nil {
+		log.Fatal(err)
+	}
 }
 
 // within returns a context that ends a test that hangs.
@@ -74,12 +63,10 @@ func within(t *testing.T) context.Context {
 	return ctx
 }
 
-// startServer starts a media server of a kind that TestMain knows, and returns the URL of its API.
-func startServer(t *testing.T, kind string) string {
+// startServer starts a media server by a command, and returns the URL of its API.
+func startServer(t *testing.T, command ...string) string {
 	t.Helper()
-	s, err := sfu.Start(sfu.Config{
-		Key: key, Secret: secret, Command: []string{"/usr/bin/env", "ROOKERY_REPLAY_TEST=" + kind, os.Args[0]}, Log: slog.New(slog.DiscardHandler),
-	})
+	s, err := sfu.Start(sfu.Config{Key: key, Secret: secret, Command: command, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -209,7 +196,7 @@ func TestRecording(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
 	video, audio := mediatest.Video(t, 20, 640, 360), mediatest.Audio(t, 20) // some seconds pass before the recorder has joined
-	url := startServer(t, "sfu")
+	url := startServer(t, testenv.MediaServer(t))
 	ada := shareScreen(t, url, "ada", video, audio, livekit.TrackSource_SCREEN_SHARE)
 	r := record(t, url, ada, replay.Config{SegmentLength: 2 * time.Second, Window: 6 * time.Second})
 	if _, err := r.Playlist(""); !errors.Is(err, replay.ErrEmpty) {
@@ -305,7 +292,7 @@ func TestPauseAndResize(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
 	video := concatenate(t, mediatest.Video(t, 5, 320, 180), mediatest.Video(t, 20, 640, 360))
-	url := startServer(t, "sfu")
+	url := startServer(t, testenv.MediaServer(t))
 	ada := shareScreen(t, url, "ada", video, mediatest.Audio(t, 25), livekit.TrackSource_SCREEN_SHARE)
 	r := record(t, url, ada, replay.Config{SegmentLength: time.Second})
 	for {
@@ -362,10 +349,12 @@ func TestRefusals(t *testing.T) {
 	video := mediatest.Video(t, 20, 320, 180)
 	vp8 := filepath.Join(t.TempDir(), "x.ivf")
 	mediatest.Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc2=size=320x180:rate=25:duration=3", "-c:v", "libvpx", "-deadline", "realtime", "-cpu-used", "8", vp8)
-	url := startServer(t, "sfu")
+	url := startServer(t, testenv.MediaServer(t))
 	ada := shareScreen(t, url, "ada", video, "", livekit.TrackSource_SCREEN_SHARE)
 	bob := shareScreen(t, url, "bob", video, "", livekit.TrackSource_CAMERA)
-	foreign := startServer(t, "foreign")
+	// A foreign media server has no H.264, so it allows all clients to publish VP8.
+	foreign := startServer(t, "/bin/sh", "-c", `{ read -r line; echo "$line" | sed s,video/h264,video/vp8,; cat; } | "$0"`,
+		testenv.MediaServer(t))
 	eve := shareScreen(t, foreign, "eve", vp8, "", livekit.TrackSource_SCREEN_SHARE)
 	var codec replay.CodecError
 	for name, row := range map[string]struct {
@@ -401,7 +390,7 @@ func TestKilledRecorder(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
 	video := mediatest.Video(t, 20, 320, 180)
-	url := startServer(t, "sfu")
+	url := startServer(t, testenv.MediaServer(t))
 	ada := shareScreen(t, url, "ada", video, mediatest.Audio(t, 20), livekit.TrackSource_SCREEN_SHARE)
 	dir := filepath.Join(t.TempDir(), "session")
 	cmd := exec.Command(os.Args[0], url, dir, ada.video.SID(), ada.audio.SID())

@@ -8,20 +8,21 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"os"
 	"os/exec"
 	"strconv"
 	"time"
+
+	"github.com/rookery-chat/rookery/protocol/retry"
 )
 
 const (
 	startTimeout      = 20 * time.Second
 	startPollInterval = 20 * time.Millisecond
-	minRestartDelay   = 250 * time.Millisecond
-	maxRestartDelay   = 10 * time.Second
-	healthyAfter      = 30 * time.Second // after a child has run this long, the restart delay is reset to minRestartDelay
+	healthyAfter      = 30 * time.Second // after a child has run this long, the restart delay starts over
 	killTimeout       = 10 * time.Second // how long a child has to exit after its input is closed, before it is killed
 )
+
+var restartSchedule = retry.Schedule{First: 250 * time.Millisecond, Longest: 10 * time.Second}
 
 // supervise waits until the media server is first needed, and then keeps a child running until ctx ends.
 func (s *Server) supervise(ctx context.Context) {
@@ -31,7 +32,7 @@ func (s *Server) supervise(ctx context.Context) {
 	case <-ctx.Done():
 		return
 	}
-	delay := minRestartDelay
+	pauses := restartSchedule.Pauses()
 	for {
 		s.awaitLease(ctx)
 		began := time.Now()
@@ -41,15 +42,15 @@ func (s *Server) supervise(ctx context.Context) {
 			return
 		}
 		if time.Since(began) > healthyAfter {
-			delay = minRestartDelay
+			pauses.Reset()
 		}
-		s.log.Warn("the LiveKit server ended and is started again", "error", err, "delay", delay)
+		delay := pauses.NextBackOff()
+		s.log.Warn("the LiveKit server ended and is started again", "program", s.cfg.Command[0], "error", err, "delay", delay)
 		select {
 		case <-time.After(delay):
 		case <-ctx.Done():
 			return
 		}
-		delay = min(2*delay, maxRestartDelay)
 	}
 }
 
@@ -84,7 +85,6 @@ func (s *Server) runChild(ctx context.Context) error {
 		return err
 	}
 	cmd := exec.CommandContext(running, s.cfg.Command[0], s.cfg.Command[1:]...)
-	cmd.Env = append(os.Environ(), "NO_PROXY=*") // the child sends requests only to this node
 	stdin, err := cmd.StdinPipe()
 	if err != nil {
 		return err
@@ -96,7 +96,7 @@ func (s *Server) runChild(ctx context.Context) error {
 		return err
 	}
 	cmd.Stderr = cmd.Stdout
-	if err := cmd.Start(); err != nil {
+	if err := s.cfg.startChild(cmd); err != nil {
 		return err
 	}
 	exited := make(chan error, 1)

@@ -25,8 +25,10 @@ type Config struct {
 
 	// The following fields are only for a child.
 
-	// Command runs Serve: the path of this executable and its arguments. Without URL and Command there is no voice.
+	// Command is the child's executable and its arguments, see FindCommand. Without URL and Command there is no voice.
 	Command []string
+	// Bundle is the child's executable, compressed with gzip. If it is not empty, Command is only what ps shows.
+	Bundle string
 	// MediaAddress is the address to which browsers send media; nil: loopback, for browsers on this machine.
 	MediaAddress net.IP
 	MediaName    string // a DNS name that replaces MediaAddress
@@ -95,7 +97,6 @@ func (c *Config) childConfig(paths Paths, signalPort, turnPort int) ([]byte, err
 	type object map[string]any
 	// node_ip is the local address that TURN relays to. With use_external_ip, LiveKit would ask third parties for one.
 	rtc := object{"udp_port": paths.UDPPort, "tcp_port": paths.TCPPort, "node_ip": c.MediaAddress.String(), "use_external_ip": false}
-	rtc["data_channel_max_buffered_amount"] = 16 << 20 // bytes that may wait for a participant who doesn't read
 	onlyMedia, otherFamily := c.MediaAddress.String()+"/32", "::/0"
 	if c.MediaAddress.To4() == nil {
 		onlyMedia, otherFamily = c.MediaAddress.String()+"/128", "0.0.0.0/0"
@@ -121,12 +122,10 @@ func (c *Config) childConfig(paths Paths, signalPort, turnPort int) ([]byte, err
 			"empty_timeout":        30, // seconds until a room ends that nobody has joined
 			"departure_timeout":    5,  // seconds until a room ends that everybody has left
 			"enable_remote_unmute": true,
-			"max_metadata_size":    4096, // bytes that a participant may set
 		},
-		"limit":   object{"max_attributes_size": 4096}, // bytes
+		"limit":   object{"max_metadata_size": 4096, "max_attributes_size": 4096}, // bytes that a participant may set
 		"logging": object{"json": true, "level": "warn"},
-
-		"enable_data_tracks": false, // calls don't use them, and a truncated packet of one crashes LiveKit
+		"agents":  object{"endpoints": object{"disabled": true}}, // calls don't use them
 	}
 	if paths.TURNPort != 0 {
 		host := paths.TURNHost
@@ -134,7 +133,7 @@ func (c *Config) childConfig(paths Paths, signalPort, turnPort int) ([]byte, err
 			host = "[" + host + "]"
 		}
 		rtc["turn_servers"] = []object{{"protocol": "tls", "host": host, "port": paths.TURNPort, "secret": turnrelay.NodeSecret(c.Secret, c.Node())}}
-		conf["turn"] = object{"enabled": false, "tls_port": turnPort} // startTURN listens there in place of LiveKit
+		conf["turn"] = object{"enabled": false, "tls_port": turnPort} // rookery-media listens there in place of LiveKit
 	}
 	if c.Webhook != "" {
 		conf["webhook"] = object{"api_key": c.Key, "urls": []string{c.Webhook}}

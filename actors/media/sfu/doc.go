@@ -4,10 +4,10 @@
 //
 // # A child process
 //
-// Voice works without installing another server: LiveKit is linked into this binary. It runs as a child process of the same
-// executable ("rookery sfu", which calls Serve), because it can saturate a processor, crash or hang, and because its global
-// state allows only one server per process. Builds with the tag noembedsfu, and macOS builds without cgo, leave LiveKit out
-// and need an external server for voice.
+// LiveKit runs as a child process, the program cmd/rookery-media, because it can saturate a processor, crash or hang, and
+// because its global state allows only one server per process. FindCommand expects that program beside this executable.
+// The tarballs for Linux carry it inside instead (Config.Bundle), and start it from a sealed file in memory. That works
+// without a writable directory. It costs the program's size in memory while the child runs, and unpacking at each start.
 //
 // The child reads its configuration from its standard input, and exits when the input is closed. So it never outlives its
 // parent, even after a crash. A child that exits is restarted, after a delay that grows with each failure. All participants
@@ -27,19 +27,14 @@
 //
 // # Untrusted clients
 //
-// The linked LiveKit is the last release that builds with upstream Pion: later ones call SettingEngine.EnableSped, which only
-// LiveKit's fork has, and "go install" refuses a module with replacements. So it lacks the checks of client input that came
-// with 1.13.6 to 1.14.1. Server.Forwarder makes those that signaling allows (signal_*.go), and childConfig turns off what
-// calls don't use. Media packets go straight to LiveKit; deploy/docs/security.md says what that leaves open.
-// It also needs help to use retransmissions, see retransmission.go.
+// LiveKit checks what clients send. Server.Forwarder adds what it lacks (signal_*.go): a rate limit, a few size limits, and
+// a list of the requests that calls use. Media packets go straight to LiveKit.
 //
 // # Codecs
 //
 // Clients publish H.264, because it plays everywhere and can be recorded and cut without re-encoding. Some clients, such as
-// Firefox on Linux and Android, are not allowed to publish H.264. Only these clients publish VP8, which can't be recorded.
-//
-// Browsers add redundancy to their speech (RED). Don't let LiveKit add it for other publishers (active_red_encoding): 1.13.5
-// makes the copies from a buffer that it has already reused.
+// Firefox on Linux and Android, are not allowed to publish H.264. They publish VP8, which can't be recorded.
+// Native apps choose between the two themselves.
 //
 // # Other servers
 //

@@ -20,13 +20,13 @@ import (
 func (s *Server) Forwarder(locate func(context.Context, *Token) (string, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		token, err := s.Verify(requestToken(r))
-		if err != nil || token.Room == "" || r.URL.Query().Has("publish") { // with "publish", LiveKit would change the identity
+		if err != nil || token.Room == "" || r.URL.Query().Has("publish") { // before 1.14, "publish" changes the identity
 			http.Error(w, "invalid token", http.StatusUnauthorized)
 			return
 		}
 		stopCounting := protocol.PeerOf(r.Context()).CountSocket() // counts toward the WebSocket limit of the address
 		defer stopCounting()
-		if r, err = cleanJoin(r); err != nil {
+		if err := checkJoin(r); err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
 		}

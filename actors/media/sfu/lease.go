@@ -3,7 +3,6 @@ package sfu
 import (
 	"context"
 	"encoding/binary"
-	"errors"
 	"io"
 	"time"
 
@@ -13,8 +12,6 @@ import (
 // Nobody can be removed from the calls of a node that hangs or is cut off. So the parent keeps sending the child the end of
 // its lease in the cluster, and the child exits at that time.
 const leaseInterval = 250 * time.Millisecond
-
-var errLeaseEnded = errors.New("its node may be out of the cluster")
 
 // uptime reads a clock that parent and child share, so that a pause of either doesn't prolong a lease.
 func uptime() time.Duration {
@@ -33,29 +30,5 @@ func (s *Server) awaitLease(ctx context.Context) {
 func (s *Server) sendLeases(child io.Writer) {
 	for s.cfg.Lease != nil && binary.Write(child, binary.BigEndian, uptime()+s.cfg.Lease()) == nil {
 		time.Sleep(leaseInterval)
-	}
-}
-
-// watchLease returns errLeaseEnded, or nil at the end of the input. A child that is sent no lease needs none.
-func watchLease(input io.Reader) error {
-	ends := make(chan time.Duration)
-	go func() {
-		defer close(ends)
-		for end := time.Duration(0); binary.Read(input, binary.BigEndian, &end) == nil; {
-			ends <- end
-		}
-	}()
-	var expired <-chan time.Time
-	for {
-		select {
-		case end, isOpen := <-ends:
-			if !isOpen {
-				return nil
-			}
-			const catchUpTime = 50 * time.Millisecond // after a slow start, newer leases are waiting in the input
-			expired = time.After(max(end-uptime(), catchUpTime))
-		case <-expired:
-			return errLeaseEnded
-		}
 	}
 }

@@ -53,7 +53,8 @@ func TestNoProxyForMediaServers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(within(t), os.Args[0])
+	mediaServer := testenv.MediaServer(t)
+	cmd := exec.CommandContext(within(t), os.Args[0], mediaServer)
 	cmd.Env = append(os.Environ(), "ROOKERY_SFU_TEST=proxied", "ROOKERY_SFU_INTERNAL=http://0.0.0.0:"+port,
 		"HTTP_PROXY="+proxyServer.URL, "HTTPS_PROXY="+proxyServer.URL, "NO_PROXY=", "no_proxy=")
 	if out, err := cmd.CombinedOutput(); err != nil {
@@ -82,7 +83,7 @@ func sendRequestsWithProxy(internalURL string) error {
 	_, _ = external.Participants(ctx, external.APIURL(), "room")
 	_, _ = lksdk.ConnectToRoomWithToken("ws"+strings.TrimPrefix(internalURL, "http"), "token", lksdk.NewRoomCallback())
 
-	cfg := config()
+	cfg := configWith(os.Args[1])
 	cfg.Webhook = internalURL + "/report"
 	own, err := sfu.Start(cfg)
 	if err != nil {

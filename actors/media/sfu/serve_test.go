@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"os/exec"
 	"strings"
 	"syscall"
 	"testing"
@@ -12,7 +13,7 @@ import (
 
 	"github.com/gorilla/websocket"
 	"github.com/livekit/protocol/livekit"
-	"github.com/pion/stun/v3"
+	"github.com/pion/stun/v4"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/rookery-chat/rookery/actors/media/sfu"
@@ -69,13 +70,14 @@ func (c *signalling) read() (*livekit.SignalResponse, error) {
 func TestBrowserConfiguration(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
-	s := start(t, config())
+	s := start(t, config(t))
 	api, err := s.AwaitReady(within(t))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for agent, want := range map[string]string{
-		"Mozilla/5.0 (X11; Linux x86_64; rv:146.0) Gecko/20100101 Firefox/146.0":                                                                             "video/vp8",
+		"Mozilla/5.0 (X11; Linux x86_64; rv:146.0) Gecko/20100101 Firefox/146.0": "video/vp8 video/h264",
+
 		"Mozilla/5.0 (X11; Ubuntu; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0":                                                                     "video/vp8 video/h264",
 		"Mozilla/5.0 (Android 15; Mobile; rv:146.0) Gecko/146.0 Firefox/146.0":                                                                               "video/vp8",
 		"Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:146.0) Gecko/20100101 Firefox/146.0":                                                                   "video/h264",
@@ -143,7 +145,7 @@ func checkSTUN(t *testing.T, server string) {
 func TestStopLooksLikeACrash(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
-	cfg := config()
+	cfg := config(t)
 	childPID := recordPID(&cfg, t.TempDir())
 	s := start(t, cfg)
 	api, err := s.AwaitReady(within(t))
@@ -173,5 +175,17 @@ func TestStopLooksLikeACrash(t *testing.T) {
 		if leave := m.GetLeave(); leave != nil {
 			t.Fatalf("the media server asks participants to leave: %v", leave)
 		}
+	}
+}
+
+// TestMediaServerRunByHand: it says what it is, and doesn't wait for a configuration.
+func TestMediaServerRunByHand(t *testing.T) {
+	t.Parallel()
+	cmd := exec.CommandContext(within(t), testenv.MediaServer(t), "--help")
+	if _, err := cmd.StdinPipe(); err != nil { // stays open
+		t.Fatal(err)
+	}
+	if out, err := cmd.CombinedOutput(); err != nil || !strings.Contains(string(out), "media server of Rookery: LiveKit 1.") {
+		t.Errorf("%v: %s", err, out)
 	}
 }

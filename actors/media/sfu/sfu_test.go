@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
 	"log/slog"
 	"net"
 	"os"
@@ -29,16 +30,10 @@ const (
 	secret = "a-secret-of-more-than-thirty-two-characters"
 )
 
-// TestMain runs the tests. In processes that tests start, it runs as a child, as a parent that a test kills, or as the
-// process of TestNoProxyForMediaServers.
+// TestMain runs the tests. In processes that tests start, it runs as a parent that a test kills, or as the process of
+// TestNoProxyForMediaServers. Their argument is the media server.
 func TestMain(m *testing.M) {
 	switch os.Getenv("ROOKERY_SFU_TEST") {
-	case "child":
-		if err := sfu.Serve(os.Stdin); err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			os.Exit(1)
-		}
-		os.Exit(0)
 	case "parent":
 		parent()
 	case "proxied":
@@ -49,12 +44,15 @@ func TestMain(m *testing.M) {
 		os.Exit(0)
 	}
 	lksdk.SetLogger(protologger.GetDiscardLogger())
-	os.Exit(m.Run())
+	m.Run()
+	if err := testenv.CheckWatched(); err != nil {
+		log.Fatal(err)
+	}
 }
 
 // parent starts a child, prints its process id and waits to be killed.
 func parent() {
-	cfg := config()
+	cfg := configWith(os.Args[1])
 	childPID := recordPID(&cfg, os.Getenv("ROOKERY_SFU_DIR"))
 	s, err := sfu.Start(cfg)
 	if err != nil {
@@ -79,11 +77,14 @@ func recordPID(cfg *sfu.Config, dir string) func() int {
 	}
 }
 
-// config returns a configuration that starts this test binary as the child.
-func config() sfu.Config {
-	return sfu.Config{
-		Key: key, Secret: secret, Command: []string{"/usr/bin/env", "ROOKERY_SFU_TEST=child", os.Args[0]}, Log: slog.New(slog.DiscardHandler),
-	}
+// config returns a configuration that starts the real media server.
+func config(t *testing.T) sfu.Config {
+	t.Helper()
+	return configWith(testenv.MediaServer(t))
+}
+
+func configWith(command ...string) sfu.Config {
+	return sfu.Config{Key: key, Secret: secret, Command: command, Log: slog.New(slog.DiscardHandler)}
 }
 
 func start(t *testing.T, cfg sfu.Config) *sfu.Server {
@@ -124,7 +125,7 @@ func join(t *testing.T, s *sfu.Server, url, room, identity string, cb *lksdk.Roo
 func TestParticipantsMeet(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
-	s := start(t, config())
+	s := start(t, config(t))
 	url, err := s.AwaitReady(within(t))
 	if err != nil {
 		t.Fatal(err)
@@ -171,7 +172,7 @@ func TestParticipantsMeet(t *testing.T) {
 func TestChildIsStartedAgain(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
-	cfg := config()
+	cfg := config(t)
 	running := watchLog(&cfg, "LiveKit is running")
 	childPID := recordPID(&cfg, t.TempDir())
 	s := start(t, cfg)
@@ -227,7 +228,7 @@ func awaitChildExit(t *testing.T, s *sfu.Server, pid int, childPID func() int) {
 func TestMediaPortIsTaken(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
-	cfg := config()
+	cfg := config(t)
 	running := watchLog(&cfg, "LiveKit is running")
 	childPID := recordPID(&cfg, t.TempDir())
 	s := start(t, cfg)
@@ -283,7 +284,7 @@ func TestGivenPortIsTaken(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	cfg := config()
+	cfg := config(t)
 	cfg.TCPPort = l.Addr().(*net.TCPAddr).Port
 	if s, err := sfu.Start(cfg); err == nil || !strings.Contains(err.Error(), "(TCP) can't be used") {
 		t.Errorf("%v, %v", s, err)
@@ -293,7 +294,7 @@ func TestGivenPortIsTaken(t *testing.T) {
 // TestNoChildIsLeftBehind: when a parent is killed, its child exits.
 func TestNoChildIsLeftBehind(t *testing.T) {
 	t.Parallel()
-	cmd := exec.Command(os.Args[0])
+	cmd := exec.Command(os.Args[0], testenv.MediaServer(t))
 	cmd.Env = append(os.Environ(), "ROOKERY_SFU_TEST=parent", "ROOKERY_SFU_DIR="+t.TempDir())
 	out, err := cmd.StdoutPipe()
 	if err != nil {
@@ -340,8 +341,7 @@ func processEnded(pid int) bool {
 // TestUnusableChild: if a child cannot run, the log has its last output.
 func TestUnusableChild(t *testing.T) {
 	t.Parallel()
-	cfg := config()
-	cfg.Command = []string{"/usr/bin/env", "sh", "-c", "echo no such thing >&2; exit 3"}
+	cfg := configWith("/bin/sh", "-c", "echo no such thing >&2; exit 3")
 	lines := watchLog(&cfg, "started again")
 	s := start(t, cfg)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -423,7 +423,7 @@ func TestConfigContradicts(t *testing.T) {
 
 func TestReplaceSecret(t *testing.T) {
 	testenv.Part(t, "media")
-	s := start(t, config())
+	s := start(t, config(t))
 	old, err := s.Sign(sfu.Token{Identity: "ada", Room: "room", Expires: time.Now().Add(time.Hour)})
 	if err != nil {
 		t.Fatal(err)

@@ -16,62 +16,28 @@ import (
 
 // Limits of the request that opens a signaling connection.
 const (
-	maxUserAgent   = 1024      // bytes; LiveKit matches it against hundreds of regular expressions
 	maxJoinRequest = 256 << 10 // bytes, after decompression
-	maxJoinTracks  = 20
+	maxJoinTracks  = 20        // LiveKit would answer each one, and a few compressed bytes hold thousands
 )
-
-const joinRequestParameter = "join_request"
 
 var signalPaths = []string{"/rtc", "/rtc/validate", "/rtc/v1", "/rtc/v1/validate"}
 
-// cleanJoin returns the request to forward in place of one that opens or validates a signaling connection.
-func cleanJoin(r *http.Request) (*http.Request, error) {
+// checkJoin checks a request that opens or validates a signaling connection.
+func checkJoin(r *http.Request) error {
 	if !slices.Contains(signalPaths, r.URL.Path) {
-		return nil, errors.New("unknown signaling path")
+		return errors.New("unknown signaling path")
 	}
-	if r.ContentLength != 0 { // LiveKit would read parameters from a form, such as "publish", even with GET
-		return nil, errors.New("a signaling request must have no body")
+	if r.ContentLength != 0 { // the LiveKit of a 1.2.0 node would read parameters from a form, such as "publish"
+		return errors.New("a signaling request must have no body")
 	}
-	if r.URL.Query().Has("attributes") {
-		return nil, errors.New("a signaling request must have no attributes")
-	}
-	r = r.Clone(r.Context())
-	if agent := r.UserAgent(); len(agent) > maxUserAgent {
-		r.Header.Set("User-Agent", agent[:maxUserAgent])
-	}
-	if query := r.URL.Query(); query.Get(joinRequestParameter) != "" {
-		cleaned, err := cleanJoinRequest(query.Get(joinRequestParameter))
-		if err != nil {
-			return nil, fmt.Errorf("invalid %s: %w", joinRequestParameter, err)
-		}
-		query.Set(joinRequestParameter, cleaned)
-		r.URL.RawQuery = query.Encode()
-	}
-	return r, nil
-}
-
-// cleanJoinRequest checks the tracks and the offer that a client can send ahead in its URL.
-func cleanJoinRequest(parameter string) (string, error) {
-	join, err := decodeJoinRequest(parameter)
+	join, err := decodeJoinRequest(r.URL.Query().Get("join_request")) // clients can send tracks and an offer ahead
 	if err != nil {
-		return "", err
+		return fmt.Errorf("invalid join_request: %w", err)
 	}
 	if len(join.AddTrackRequests) > maxJoinTracks {
-		return "", fmt.Errorf("more than %d tracks", maxJoinTracks)
+		return fmt.Errorf("join_request has more than %d tracks", maxJoinTracks)
 	}
-	join.Metadata, join.ParticipantAttributes = "", nil // LiveKit would take them without a limit
-	for _, track := range join.AddTrackRequests {
-		if err := cleanTrack(track); err != nil {
-			return "", err
-		}
-	}
-	if join.PublisherOffer != nil {
-		if err := cleanDescription(join.PublisherOffer); err != nil {
-			return "", err
-		}
-	}
-	return encodeJoinRequest(join)
+	return nil
 }
 
 func decodeJoinRequest(parameter string) (*livekit.JoinRequest, error) {
@@ -97,13 +63,4 @@ func decodeJoinRequest(parameter string) (*livekit.JoinRequest, error) {
 	}
 	join := new(livekit.JoinRequest)
 	return join, decodeSignal(data, false /* isJSON */, join)
-}
-
-func encodeJoinRequest(join *livekit.JoinRequest) (string, error) {
-	data, err := proto.Marshal(join)
-	if err != nil {
-		return "", err
-	}
-	data, err = proto.Marshal(&livekit.WrappedJoinRequest{JoinRequest: data})
-	return base64.URLEncoding.EncodeToString(data), err
 }

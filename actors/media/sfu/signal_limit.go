@@ -15,7 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
-// MaxSignalMessage limits a signaling message from a client, in bytes. The linked version of LiveKit has no limit.
+// MaxSignalMessage limits a signaling message from a client, in bytes. LiveKit has the same limit.
 const MaxSignalMessage = 2 << 20
 
 // LiveKit queues messages without a limit, so a client that sends faster than this must wait.
@@ -28,13 +28,12 @@ const (
 var errSignalTooLarge = errors.New("a signaling message is too large")
 
 // limitedSignaling is a client's WebSocket connection to a media server. It collects the frames of each message, and
-// forwards what signalGuard returns. A write fails if the client breaks a rule, which ends the connection.
+// forwards what filterSignal returns. A write fails if the client breaks a rule, which ends the connection.
 type limitedSignaling struct {
 	io.ReadWriteCloser
 
-	wait  func(cost int) error
-	log   *slog.Logger
-	guard signalGuard
+	wait func(cost int) error
+	log  *slog.Logger
 
 	received  bytes.Buffer // as much of the next frame as has arrived
 	fragments []byte       // of the current message
@@ -117,7 +116,7 @@ func (l *limitedSignaling) handleFrame(frame ws.Frame) error {
 	}
 	opCode, message := l.opCode, l.fragments
 	l.opCode, l.fragments = ws.OpContinuation, nil
-	message, err := l.guard.filter(message, opCode == ws.OpText)
+	message, err := filterSignal(message, opCode == ws.OpText)
 	if err != nil || message == nil {
 		return err
 	}

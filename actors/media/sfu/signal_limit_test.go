@@ -16,7 +16,7 @@ import (
 func TestLargeSignalingMessage(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
-	s := start(t, config())
+	s := start(t, config(t))
 	url := startForwarder(t, s)
 	for name, dialer := range map[string]*websocket.Dialer{
 		"one frame": {WriteBufferSize: 2 * sfu.MaxSignalMessage}, "fragments": {WriteBufferSize: 1001}, "compressed": {EnableCompression: true},

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"io"
 
-	"github.com/pion/stun/v3"
+	"github.com/pion/stun/v4"
 )
 
 // Sizes in bytes.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/iotest"
 
-	"github.com/pion/stun/v3"
+	"github.com/pion/stun/v4"
 	"pgregory.net/rapid"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"

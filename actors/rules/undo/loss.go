@@ -68,7 +68,8 @@ var declarations = []struct {
 		notification.dismiss notification.read notification.readAll notification.readThread notification.setOverride
 		notification.updateSettings post.markAllRead post.markRead preference.arrange preference.mute preference.unmute
 		preference.update presence.set privacy.set privateAnswer.dismiss push.markRead receipt.mark receipt.markCommunity
-		receipt.markUnread reminder.dismiss reminder.read reminder.readAll saved.remove saved.set staffMessage.read staffMessage.readAll`},
+		receipt.markUnread reminder.dismiss reminder.read reminder.readAll saved.remove saved.set staffMessage.read staffMessage.readAll
+		dictionary.remove receipt.markChannels`},
 
 	{Nothing, "it adds", `account.addPasskey alias.addMember alias.create attachment.add automod.create bot.add bot.create
 		category.create channel.create channelmember.add clip.share community.create communityInvite.create dm.addMembers dm.create
@@ -76,9 +77,10 @@ var declarations = []struct {
 		import.part import.semaphore instanceRole.assign instanceRole.create interaction.followUp invite.accept invite.create
 		joining.accept member.add message.forward message.pin message.send moderation.addNote onboarding.setup poll.create post.create
 		report.appeal report.inquiry
-		reaction.add replay.capture report.message report.user role.assign role.create scheduledEvent.create sound.create
+		reaction.add replay.capture replay.captureAsync report.message report.user role.assign role.create scheduledEvent.create
+		sound.create
 		thread.addFollower thread.reply thread.subscribe upload.append upload.create upload.finish user.approve user.register
-		guard.add sticker.create webhook.create`},
+		dictionary.add guard.add sticker.create webhook.create`},
 	{Nothing, "it restores", `audit.undo channel.restore community.restore member.rejoin report.grant trash.restore user.restore`},
 	{Nothing, "it logs in", `account.beginPasskey arrival.startErasure email.forgotPassword session.authorizeDesktop session.login
 		session.passkey session.passkeyChallenge session.reauthChallenge session.reauthenticate session.redeemDesktopCode
@@ -87,9 +89,10 @@ var declarations = []struct {
 		message.range notification.test placeholder.get poll.list privateAnswer.list push.debug push.test role.ofMembers storage.recount
 		thread.inCommunity user.acquaintances user.evasionHints user.staff voice.test webhook.listForServerBan webhook.test`},
 	{Nothing, "its effect isn't stored", `command.complete command.use component.use modal.submit node.drain replay.start typing.show
+		replay.snapshot
 		voice.deafen voice.deafenGroup voice.declineGroup voice.disconnect voice.join voice.leave voice.leaveGroup voice.move
 		voice.pulse voice.raiseHand voice.refresh voice.refreshGroup voice.reportFailure voice.setSpeaker voice.token
-		voice.tokenGroup`},
+		voice.tokenGroup voice.remove`},
 }
 
 // Losses has the declarations by the names of the operations.

@@ -14,12 +14,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/hashicorp/golang-lru/v2/expirable"
 	"golang.org/x/time/rate"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/service/outbound"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/expiring"
 )
 
 // DefaultURL is the API of KLIPY.
@@ -60,7 +60,7 @@ type Provider struct {
 	api        outbound.Client // follows no redirects, which could pass the key on
 	images     outbound.Client
 	imageSlots chan struct{}
-	pages      *expirable.LRU[search, protocol.GIFPage]
+	pages      expiring.Cache[search, protocol.GIFPage]
 	warnings   rate.Sometimes
 
 	pausedUntil atomic.Int64 // Unix time
@@ -82,7 +82,7 @@ func New(cfg Config) *Provider {
 	return &Provider{
 		cfg: cfg, name: name, api: cfg.Guard.Client(requestTimeout, 0), images: cfg.Guard.Client(requestTimeout, maxImageRedirects),
 		imageSlots: make(chan struct{}, maxImageTransfers), warnings: rate.Sometimes{Interval: time.Minute},
-		pages: expirable.NewLRU[search, protocol.GIFPage](maxCachedPages, nil /* onEvict */, pageLifetime),
+		pages: expiring.New[search, protocol.GIFPage](maxCachedPages, pageLifetime),
 	}
 }
 

@@ -1,10 +1,9 @@
 package preview
 
 import (
-	"sync"
 	"time"
 
-	"github.com/hashicorp/golang-lru/v2/simplelru"
+	"github.com/jellydator/ttlcache/v3"
 	"golang.org/x/sync/singleflight"
 )
 
@@ -18,59 +17,40 @@ const (
 // cache remembers what links have returned, so that a link that many people post is fetched once.
 type cache struct {
 	fetching singleflight.Group
-
-	mu      sync.Mutex
-	entries *simplelru.LRU[string, cached]
-	bytes   int
+	entries  *ttlcache.Cache[string, cached]
 }
 
 type cached struct {
-	result  *result
-	err     error
-	expires time.Time
+	result *result
+	err    error
 }
 
-func (c cached) size() int {
-	if c.result == nil || c.result.image == nil {
-		return 0
+func imageBytes(item ttlcache.CostItem[string, cached]) uint64 {
+	if r := item.Value.result; r != nil && r.image != nil {
+		return uint64(cap(r.image.content))
 	}
-	return cap(c.result.image.content)
+	return 0
 }
 
 func newCache() *cache {
-	c := &cache{}
-	c.entries, _ = simplelru.NewLRU(maxCached, func(_ string, evicted cached) { c.bytes -= evicted.size() }) // the size is positive
-	return c
+	return &cache{entries: ttlcache.New(ttlcache.WithCapacity[string, cached](maxCached),
+		ttlcache.WithMaxCost(maxCachedBytes, imageBytes), ttlcache.WithDisableTouchOnHit[string, cached]())}
 }
 
 // get returns the cached result for a link, or calls fetch. Callers must not change the result.
-func (c *cache) get(link string, now time.Time, fetch func() (*result, error)) (*result, error) {
+func (c *cache) get(link string, fetch func() (*result, error)) (*result, error) {
 	found, err, _ := c.fetching.Do(link, func() (any, error) {
-		entry, exists := c.find(link)
-		if !exists || !now.Before(entry.expires) {
-			entry.expires = now.Add(resultLifetime)
-			if entry.result, entry.err = fetch(); entry.err != nil {
-				entry.expires = now.Add(errorLifetime)
-			}
-			c.add(link, entry)
+		if item := c.entries.Get(link); item != nil {
+			return item.Value().result, item.Value().err
 		}
-		return entry.result, entry.err
+		fetched, err := fetch()
+		lifetime := resultLifetime
+		if err != nil {
+			lifetime = errorLifetime
+		}
+		c.entries.DeleteExpired()
+		c.entries.Set(link, cached{fetched, err}, lifetime)
+		return fetched, err
 	})
 	return found.(*result), err
-}
-
-func (c *cache) find(link string) (cached, bool) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return c.entries.Get(link)
-}
-
-func (c *cache) add(link string, entry cached) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.entries.Remove(link) // replacing an entry would not subtract its size
-	c.entries.Add(link, entry)
-	for c.bytes += entry.size(); c.bytes > maxCachedBytes; {
-		c.entries.RemoveOldest()
-	}
 }

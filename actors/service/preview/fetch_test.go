@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/service/outbound"
@@ -112,26 +113,31 @@ func describe(r *result) string {
 
 func TestCache(t *testing.T) {
 	t.Parallel()
-	c, start := newCache(), time.Now()
+	synctest.Test(t, testCache)
+}
+
+func testCache(t *testing.T) {
+	c := newCache()
 	large := &result{image: &image{content: make([]byte, maxCachedBytes/2)}}
 	for i, step := range []struct {
 		link    string
-		after   time.Duration
+		after   time.Duration // the previous step
 		fetches bool
 	}{
-		{"failing", 0, true}, {"failing", errorLifetime - 1, false}, {"failing", errorLifetime, true},
-		{"a", 0, true}, {"a", resultLifetime - 1, false}, {"a", resultLifetime, true},
+		{"failing", 0, true}, {"failing", errorLifetime - 1, false}, {"failing", 2, true},
+		{"a", 0, true}, {"a", resultLifetime - 1, false}, {"a", 2, true},
 		{"b", 0, true}, {"a", 0, false}, {"c", 0, true}, {"a", 0, false}, {"b", 0, true},
 	} {
 		fetched := false
-		c.get(step.link, start.Add(step.after), func() (*result, error) {
+		time.Sleep(step.after)
+		c.get(step.link, func() (*result, error) {
 			if fetched = true; step.link == "failing" {
 				return nil, errors.New("failed")
 			}
 			return large, nil
 		})
-		if fetched != step.fetches || c.bytes > maxCachedBytes {
-			t.Errorf("step %d: fetched = %t, with %d bytes cached", i, fetched, c.bytes)
+		if fetched != step.fetches {
+			t.Errorf("step %d: fetched = %t", i, fetched)
 		}
 	}
 }

@@ -31,7 +31,8 @@ func (m *metadata) fillFrom(other metadata) {
 
 // parsePage reads the metadata of an HTML page, which may be cut off. base is its URL after redirects.
 func parsePage(page []byte, contentType string, base *url.URL) metadata {
-	tags := readTags(toUTF8(page, contentType))
+	page = bytes.TrimRight(page, "\ufffd") // half a character at the end would make the page invalid as UTF-8
+	tags := readTags(charsets.Decode(page, contentType))
 	own := base.String()
 	if declared, err := base.Parse(rules.EscapeURL(tags[baseElement])); err == nil {
 		base = declared
@@ -107,23 +108,6 @@ func attributes(tokens *html.Tokenizer) map[string]string {
 		all[string(name)] = string(value)
 	}
 	return all
-}
-
-// charsetDeclaration matches an element that may name a charset, and skips over comments.
-var charsetDeclaration = regexp.MustCompile(`(?is)<!--.*?(?:-->|$)|(<meta\s[^>]*charset\s*=[^>]*>)|<\?xml\s[^>]*encoding(\s*=[^>]*>)`)
-
-// toUTF8 decodes a page by the charset that its header or the page itself declares, however late.
-func toUTF8(page []byte, contentType string) []byte {
-	const maxDeclarations = 200
-	for rest, n := page, 0; !charsets.IsDeclared(contentType) && n < maxDeclarations; n++ {
-		found := charsetDeclaration.FindSubmatchIndex(rest)
-		if found == nil {
-			break
-		}
-		contentType, rest = string(charsetDeclaration.Expand(nil, []byte("$1 charset$2"), rest, found)), rest[found[1]:]
-		contentType = strings.ReplaceAll(strings.ToLower(contentType), "utf-16", "utf-8") // or it wouldn't have been readable
-	}
-	return charsets.Decode(page, contentType)
 }
 
 // resolve returns the absolute form of a reference, or "" if the server must not fetch it.

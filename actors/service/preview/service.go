@@ -124,7 +124,7 @@ func (s *Service) run(ctx context.Context, j job) {
 	defer panics.Log(s.cfg.Log, "fetch a link preview")
 	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
 	defer cancel()
-	found, err := s.cache.get(j.link, time.Now(), func() (*result, error) { return s.fetcher.fetch(ctx, j.link) })
+	found, err := s.cache.get(j.link, func() (*result, error) { return s.fetcher.fetch(ctx, j.link) })
 	if err != nil {
 		s.cfg.Log.Debug("a link gets no preview", "message", j.message, "error", err)
 		return

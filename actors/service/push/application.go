@@ -54,7 +54,7 @@ func decisionPayload(words locales.Push, m protocol.StaffMessage) payload {
 	p := payload{
 		Title: protocol.Shorten(protocol.ValueOr(m.CommunityName, ""), maxName), Body: words.ApplicationDeclined(),
 		Tag:  "staff-" + m.ID.String(), // as in an open page, so that only one of them stays
-		Data: map[string]any{"type": "APPLICATION"},
+		Data: map[string]any{"type": "APPLICATION"}, isNotForApp: true,
 	}
 	if m.Kind == protocol.StaffApproved {
 		p.Body, p.Data = words.ApplicationApproved(), map[string]any{"type": "APPLICATION", "communityId": m.CommunityID}

@@ -9,6 +9,7 @@
 //   - VAPID (RFC 8292) is the way in which an instance identifies itself to push services: by a pair of keys and a
 //     subject, which is the address of its operator.
 //   - A user is active while they are using a client of this server.
+//   - The app is Semaphore Chat's Android app. It subscribes like a browser, at a UnifiedPush distributor.
 //
 // # Concurrency
 //
@@ -17,7 +18,7 @@
 // # What it does not do
 //
 // It does not decide who is notified; package persistence does. It has no queue: a job calls Deliver and retries after an error.
-// Calls and reports are the exceptions: they have no stored notification, so Ring and Report send once.
+// Calls, reports, friend requests and the pushes that clear something have no stored notification, so they are sent once.
 //
 // # Decisions
 //
@@ -31,6 +32,8 @@
 //   - Deliver does not keep checking for thread replies. Reading a reply does not mark its notification as read, so the
 //     user would be notified of replies that they have already seen.
 //   - Only mentions, direct messages, calls, reminders and raids have high urgency, which wakes a sleeping phone and costs battery.
+//   - Only the app gets pushes that stop a ring or clear a notification, because browsers punish a push that shows nothing.
+//     The table shown_push says what a phone shows, so a read causes a push only if there is something to clear.
 //   - SherClockHolmes/webpush-go does the cryptography. It is small, widely used, and accepts our HTTP client.
 //   - A job has only the ids of the notification and the subscription. Deliver reads the text just before sending. So
 //     it never sends a deleted message, or a message that the user may no longer read.

@@ -28,6 +28,8 @@ type payload struct {
 	Tag   string `json:"tag"` // a browser shows only one notification per tag
 	Data  any    `json:"data"`
 
+	isNotForApp bool // the Android app would drop it
+
 	// These go to the push service in headers.
 	topic   string          // the push replaces a waiting one with the same topic
 	urgency webpush.Urgency // empty: normal
@@ -44,7 +46,33 @@ type clickData struct {
 	MessageID            *protocol.MessageID   `json:"messageId"`
 	MarkReadToken        string                `json:"markReadToken"`
 	IsGroup              bool                  `json:"isGroup,omitempty"` // for Semaphore's app
+	ParentMessageID      *protocol.MessageID   `json:"parentMessageId,omitempty"`
+	*chatLine
 }
+
+// chatLine lets the Android app show a notification as a line of a chat. It wouldn't fit into the push of a browser.
+type chatLine struct {
+	AuthorID         protocol.UserID  `json:"authorId,omitzero"`
+	AuthorName       string           `json:"authorName"` // the app removes it from the start of the body
+	AuthorUsername   string           `json:"authorUsername"`
+	AuthorAvatar     *protocol.FileID `json:"authorAvatarFileId,omitempty"`
+	ConversationName string           `json:"conversationName,omitempty"`
+	SentAt           int64            `json:"sentAt"` // in milliseconds, like all times for the app
+}
+
+func chatLineOf(d *persistence.Delivery, author string) *chatLine {
+	line := &chatLine{
+		AuthorID: d.AuthorID, AuthorName: author, AuthorUsername: protocol.Shorten(d.AuthorName, maxName), AuthorAvatar: d.AuthorAvatar,
+		ConversationName: protocol.Shorten(protocol.ValueOr(d.GroupName, ""), maxName), SentAt: int64(d.At),
+	}
+	if d.ChannelName != nil {
+		line.ConversationName = "#" + protocol.Shorten(*d.ChannelName, maxName)
+	}
+	return line
+}
+
+// appData begins the data of a type that Semaphore Chat has defined. Its clients drop it without the version.
+func appData(kind string) map[string]any { return map[string]any{"type": kind, "v": 1} }
 
 // payloadOf returns the notification for a delivery, such as "#general" with the body "Ada: hello".
 func payloadOf(delivery *persistence.Delivery) payload {
@@ -58,13 +86,11 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	if delivery.ChannelName != nil {
 		title = "#" + protocol.Shorten(*delivery.ChannelName, maxName)
 	}
-	switch withoutText := bodyWithoutText(words, delivery.Type, author); {
+	switch {
 	case delivery.Type == protocol.NoticeDirectMessage:
 		title, body = words.MessageFrom(author), cmp.Or(text, words.NewMessage())
-	case withoutText == "": // a special mention, such as @here
-		body = words.NotificationBody()
 	case text == "":
-		body = withoutText
+		body = bodyWithoutText(words, delivery.Type, author)
 	default:
 		body = words.Message(author, text)
 	}
@@ -73,7 +99,10 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	}
 	click := clickData{
 		delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message,
-		protocol.MarkReadToken(delivery.Subscription.ID, delivery.ID), delivery.IsGroupDM,
+		protocol.MarkReadToken(delivery.Subscription.ID, delivery.ID), delivery.IsGroupDM, delivery.Parent, nil,
+	}
+	if delivery.Subscription.IsAndroidApp() {
+		click.chatLine = chatLineOf(delivery, author)
 	}
 	tag := delivery.ID // which Semaphore Chat also gives the notification of an open page
 	if delivery.Type == protocol.NoticeChannelMessage && delivery.Channel != nil {
@@ -85,7 +114,11 @@ func payloadOf(delivery *persistence.Delivery) payload {
 // topicOf includes the type, so that small talk replaces no mention. The secret ID of the subscription keeps the push service from
 // learning who shares a conversation.
 func topicOf(d *persistence.Delivery) string {
-	hash := sha256.Sum256(fmt.Append(nil, d.Subscription.ID, d.Channel, d.Group, d.Type))
+	return hashTopic(d.Subscription.ID, d.Channel, d.Group, d.Type)
+}
+
+func hashTopic(parts ...any) string {
+	hash := sha256.Sum256(fmt.Append(nil, parts...))
 	return base64.RawURLEncoding.EncodeToString(hash[:24]) // 32 characters are the most that RFC 8030 allows
 }
 
@@ -104,12 +137,12 @@ func nameOf(words locales.Push, username string, displayName *string) string {
 // bodyWithoutText says what the author did: "Ada mentioned you".
 func bodyWithoutText(words locales.Push, noticeType, author string) string {
 	switch noticeType {
-	case protocol.NoticeUserMention:
+	case protocol.NoticeUserMention, protocol.NoticeSpecialMention:
 		return words.Mentioned(author)
 	case protocol.NoticeChannelMessage:
 		return words.SentMessage(author)
 	case protocol.NoticeThreadReply:
 		return words.Replied(author)
 	}
-	return ""
+	return words.NotificationBody()
 }

@@ -21,7 +21,6 @@ import (
 	"time"
 
 	webpush "github.com/SherClockHolmes/webpush-go"
-	"github.com/hashicorp/golang-lru/v2/expirable"
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -29,6 +28,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/expiring"
 	"github.com/rookery-chat/rookery/protocol/locales"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -38,6 +38,8 @@ const (
 
 	defaultTTL = 24 * time.Hour
 	recordSize = 2048 // bytes of each encrypted message; Firefox on Android accepts at most 2302
+
+	appRecordSize = 3072 // for the Android app, which gets more names; UnifiedPush accepts 4096
 
 	// While a user seems active, Deliver asks to be retried after activeRetryDelay, until the notification is older than
 	// activeWindow. The window must outlast the 85 s (ping interval plus timeout) for which a frozen page seems active.
@@ -65,13 +67,17 @@ type Sender struct {
 	cfg     Config
 	client  outbound.Client
 	limits  *deliveryLimits
-	ringing errgroup.Group // the goroutines of Ring
+	ringing errgroup.Group // the goroutines of Ring and StopRing
+	rings   expiring.Cache[protocol.GroupID, *ring]
 
-	reporting errgroup.Group                   // the goroutines of Report and Decisions
-	reported  *expirable.LRU[string, struct{}] // see reportPause
+	clearing  errgroup.Group                               // the goroutines of ClearRead and ClearAlerts
+	requested expiring.Cache[[2]protocol.UserID, struct{}] // sender and recipient; see rules.FriendRequestPause
+
+	reporting errgroup.Group                   // the goroutines of Report, Decisions and Friendship
+	reported  expiring.Cache[string, struct{}] // see reportPause
 
 	// The refusals that were logged in the last hour. A key is the host of the push service and the HTTP status.
-	refusals *expirable.LRU[string, struct{}]
+	refusals expiring.Cache[string, struct{}]
 }
 
 // NewKeys generates the keys of an instance.
@@ -100,9 +106,13 @@ func New(cfg Config) (*Sender, error) {
 	}
 	s := &Sender{
 		cfg: cfg, client: cfg.Guard.Client(requestTimeout, 0 /* redirects */), limits: newDeliveryLimits(),
-		refusals: expirable.NewLRU[string, struct{}](maxRefusals, nil /* onEvict */, time.Hour),
-		reported: expirable.NewLRU[string, struct{}](maxReported, nil /* onEvict */, reportPause),
+		refusals: expiring.New[string, struct{}](maxRefusals, time.Hour),
+		reported: expiring.New[string, struct{}](maxReported, reportPause),
+
+		rings:     expiring.New[protocol.GroupID, *ring](maxRings, defaultTTL),
+		requested: expiring.New[[2]protocol.UserID, struct{}](maxReported, rules.FriendRequestPause),
 	}
+	s.clearing.SetLimit(maxClearing)
 	s.ringing.SetLimit(maxRingingCalls)
 	s.reporting.SetLimit(maxReporting)
 	return s, nil
@@ -193,7 +203,11 @@ func (s *Sender) deliver(ctx context.Context, delivery *persistence.Delivery) er
 	if doNotDisturb(&delivery.Recipient, time.Now()) {
 		return nil
 	}
-	if s.isActive(ctx, delivery.User) {
+	var presence protocol.AskOnline
+	if delivery.AlertSeq > 0 && delivery.Subscription.IsAndroidApp() {
+		presence.Alert = &protocol.PushedAlert{User: delivery.User, Channel: *delivery.Channel, Seq: delivery.AlertSeq}
+	}
+	if s.askIfActive(ctx, delivery.User, &presence) {
 		isTooOld := time.Since(delivery.At.Time()) >= activeWindow
 		mayBeSeen := delivery.Type == protocol.NoticeThreadReply      // reading a reply does not mark its notification as read
 		if isTooOld || mayBeSeen || protocol.IsAlertID(delivery.ID) { // an alert has sounded in the client
@@ -206,12 +220,15 @@ func (s *Sender) deliver(ctx context.Context, delivery *persistence.Delivery) er
 		return err
 	}
 	defer release()
+	if err := s.recordShown(ctx, delivery); err != nil {
+		return err
+	}
 	_, err = s.send(ctx, &delivery.Subscription, payloadOf(delivery))
 	return err
 }
 
-// sendInBackground runs send in a group of goroutines, unless that is full.
-func (s *Sender) sendInBackground(group *errgroup.Group, about string, timeout time.Duration, send func(context.Context) error) {
+// sendInBackground runs send in a group of goroutines, unless that is full. It reports whether it does.
+func (s *Sender) sendInBackground(group *errgroup.Group, about string, timeout time.Duration, send func(context.Context) error) bool {
 	started := group.TryGo(func() error {
 		defer panics.Log(s.cfg.Log, "send the pushes about "+about)
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
@@ -224,6 +241,7 @@ func (s *Sender) sendInBackground(group *errgroup.Group, about string, timeout t
 	if !started {
 		s.cfg.Log.Warn("too many push notifications are due at once, so some are not sent", "about", about)
 	}
+	return started
 }
 
 // doNotDisturb reports whether the user's do-not-disturb setting applies now. Its hours are in the user's time zone, or
@@ -240,7 +258,11 @@ func doNotDisturb(to *persistence.Recipient, now time.Time) bool {
 
 // isActive reports whether the user is using a client now. It returns false if the user's actor does not answer.
 func (s *Sender) isActive(ctx context.Context, user protocol.UserID) bool {
-	reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), user.String(), &protocol.AskOnline{})
+	return s.askIfActive(ctx, user, &protocol.AskOnline{})
+}
+
+func (s *Sender) askIfActive(ctx context.Context, user protocol.UserID, question *protocol.AskOnline) bool {
+	reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), user.String(), question)
 	status, err := cluster.ReplyAs[protocol.IsOnline](reply, err)
 	return err == nil && status.Active
 }
@@ -278,8 +300,12 @@ func (s *Sender) Test(ctx context.Context, user protocol.UserID) (sent, failed i
 // send sends a message to a browser and reports whether the push service accepted it. It returns an error only if
 // another attempt may succeed. If the subscription is invalid or has ended, send deletes it.
 func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payload) (accepted bool, err error) {
-	if s.cfg.DB.IsCopy() {
+	if s.cfg.DB.IsCopy() || p.isNotForApp && to.IsAndroidApp() {
 		return false, nil
+	}
+	size := uint32(recordSize)
+	if to.IsAndroidApp() {
+		size = appRecordSize
 	}
 	text, _ := json.Marshal(p) // cannot fail for these types. Package webpush appends to it, so sends can't share it
 	keys, valid := webpushKeys(to.Keys)
@@ -291,7 +317,7 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 	subscription := &webpush.Subscription{Endpoint: to.Endpoint, Keys: keys}
 	resp, err := webpush.SendNotificationWithContext(ctx, text, subscription, &webpush.Options{
 		Subscriber: strings.TrimPrefix(s.cfg.Keys.Subject, "mailto:"), // package webpush adds "mailto:" again
-		HTTPClient: s.client, RecordSize: recordSize, Topic: p.topic,
+		HTTPClient: s.client, RecordSize: size, Topic: p.topic,
 		TTL: int(cmp.Or(p.ttl, defaultTTL).Seconds()), Urgency: cmp.Or(p.urgency, webpush.UrgencyNormal),
 		VAPIDPublicKey: s.cfg.Keys.PublicKey, VAPIDPrivateKey: s.cfg.Keys.PrivateKey,
 	})
@@ -328,7 +354,7 @@ const (
 func (s *Sender) logRefusal(resp *http.Response) {
 	service := resp.Request.URL.Host
 	refusal := service + " " + resp.Status
-	if s.refusals.Contains(refusal) || s.refusals.Len() >= maxRefusals {
+	if _, isLogged := s.refusals.Get(refusal); isLogged || s.refusals.Len() >= maxRefusals {
 		return
 	}
 	s.refusals.Add(refusal, struct{}{})

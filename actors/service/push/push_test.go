@@ -32,8 +32,12 @@ func TestCheck(t *testing.T) {
 	good := protocol.SubscriptionKeys{
 		P256DH: base64.URLEncoding.EncodeToString(browser.PublicKey().Bytes()), Auth: base64.RawURLEncoding.EncodeToString(make([]byte, 16)),
 	}
-	if err := s.Check(protocol.Subscribe{Endpoint: "https://push.example.org/abc", Keys: good}); err != nil {
-		t.Error(err)
+	for _, endpoint := range []string{ // Check makes no request
+		"https://push.example.org/abc", "https://ntfy.example.org/upAbC123?up=1", "https://chat.example.org:8443/ntfy/upAbC123?up=1",
+	} {
+		if err := s.Check(protocol.Subscribe{Endpoint: endpoint, Keys: good}); err != nil {
+			t.Errorf("%q: %v", endpoint, err)
+		}
 	}
 	for _, endpoint := range []string{
 		"", "http://push.example.org/", "https://", "https://localhost/", "https://localhost./", "https://a.localhost/", "https://postgres/", "https://127.0.0.1/", "https://[::1]/",
@@ -94,7 +98,7 @@ func TestPayload(t *testing.T) {
 		{persistence.Delivery{Type: protocol.NoticeDirectMessage}, "Message from Someone", "New message"},
 		{persistence.Delivery{Type: protocol.NoticeChannelMessage, Channel: &channel, ChannelName: &name, AuthorName: "ada"}, "#general", "ada sent a message"},
 		{persistence.Delivery{Type: protocol.NoticeThreadReply, AuthorName: "ada"}, "New notification", "ada replied to a thread"},
-		{persistence.Delivery{Type: protocol.NoticeSpecialMention, AuthorName: "ada", Spans: spans}, "New notification", "You have a new notification"},
+		{persistence.Delivery{Type: protocol.NoticeSpecialMention, AuthorName: "ada", Spans: spans}, "New notification", "ada: hello @bob"},
 		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"type":"PLAINTEXT","text":"` + long + `"}]`)}, "Message from ada", strings.Repeat("ä", 100) + "..."},
 		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"type":"PLAINTEXT","text":"# **Yes** :+1:\n2*3*4"}]`)}, "Message from ada", "Yes 👍 2*3*4"},
 		// Neither the limit of the length nor a mention cuts a spoiler open.

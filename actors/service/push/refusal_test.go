@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -46,11 +47,13 @@ func trust(s *Sender, server *httptest.Server) {
 	s.client.Transport.(*http.Transport).TLSClientConfig = &tls.Config{RootCAs: certificates}
 }
 
-// TestLongestPushFits sends the longest notifications to a service that accepts as little as that of Firefox on Android.
+// TestLongestPushFits sends the longest notifications to a service that accepts as little as that of Firefox on Android,
+// or as ntfy.
 func TestLongestPushFits(t *testing.T) {
 	t.Parallel()
+	maxBytes := map[string]int{"/secret/Firefox/": 2302, "/secret/Semaphore-Android/": 4095}
 	s, to, logged := service(t, func(w http.ResponseWriter, r *http.Request) {
-		if body, err := io.ReadAll(r.Body); err != nil || len(body)*4/3 > 3070 {
+		if body, err := io.ReadAll(r.Body); err != nil || len(body) > maxBytes[r.URL.Path] {
 			w.WriteHeader(http.StatusRequestEntityTooLarge)
 			return
 		}
@@ -61,12 +64,17 @@ func TestLongestPushFits(t *testing.T) {
 		d := persistence.Delivery{
 			AuthorName: long, ChannelName: &long, Channel: &protocol.ChannelID{}, Community: &protocol.CommunityID{}, Group: &protocol.GroupID{},
 			Message: &protocol.MessageID{}, Spans: []byte(`[{"text":"` + long + `"}]`),
+			Parent: &protocol.MessageID{}, AuthorID: protocol.UserID{1}, AuthorAvatar: &protocol.FileID{}, GroupName: &long,
+			At: protocol.InstantOf(time.Now()),
 		}
 		for _, d.Type = range []string{protocol.NoticeUserMention, protocol.NoticeDirectMessage, protocol.NoticeChannelMessage, protocol.NoticeThreadReply} {
 			for _, language := range locales.All() {
 				d.Language = language.Tag
-				if arrived, err := s.send(t.Context(), &to, payloadOf(&d)); err != nil || !arrived {
-					t.Errorf("%s %s in %s: %v, %v %s", d.Type, character, d.Language, arrived, err, logged)
+				for _, agent := range []string{"Firefox/", "Semaphore-Android/"} {
+					d.Subscription = protocol.PushSubscription{Endpoint: to.Endpoint + "/" + agent, Keys: to.Keys, UserAgent: &agent}
+					if arrived, err := s.send(t.Context(), &d.Subscription, payloadOf(&d)); err != nil || !arrived {
+						t.Errorf("%s %s in %s to %s: %v, %v %s", d.Type, character, d.Language, agent, arrived, err, logged)
+					}
 				}
 			}
 		}

@@ -42,7 +42,11 @@ func (s *Sender) remind(ctx context.Context, d *persistence.ReminderDelivery) er
 		return err
 	}
 	defer release()
-	_, err = s.send(ctx, &d.Subscription, reminderPayload(locales.Match(d.Language).Push(), d.Reminder))
+	p := reminderPayload(locales.Match(d.Language).Push(), d.Reminder)
+	if d.Subscription.IsAndroidApp() { // it shows any type that has this ID and a conversation
+		p.Data.(map[string]any)["notificationId"] = d.ID
+	}
+	_, err = s.send(ctx, &d.Subscription, p)
 	return err
 }
 
@@ -75,6 +79,7 @@ func reminderPayload(words locales.Push, r protocol.Reminder) payload {
 	if e := r.Event; e != nil {
 		data["communityId"], data["channelId"] = e.CommunityID, e.ChannelID
 		data["eventId"], data["startsAt"] = r.ID, e.StartsAt
+		p.isNotForApp = e.ChannelID == nil
 		p.Title, p.Body = protocol.Shorten(e.Name, maxText), eventBody(words, r.Kind)
 		p.ttl = min(max(minEventTTL, e.StartsAt.Time().Sub(r.FiredAt.Time())), defaultTTL)
 		return p

@@ -78,7 +78,7 @@ func reportPayload(words locales.Push, change protocol.ReportsChanged, community
 	p := payload{
 		Title: protocol.Shorten(cmp.Or(communityName, words.ReportServerTitle()), maxName), Body: bodyByKind[change.Opened],
 		// Browsers replace a notification that has the same tag without a sound.
-		Tag: reportTopic(change) + "-" + time.Now().Format("150405"), Data: data,
+		Tag: reportTopic(change) + "-" + time.Now().Format("150405"), Data: data, isNotForApp: true,
 	}
 	if change.Opened == protocol.ReportOfRaid || change.Opened == protocol.ReportOfRemovals {
 		p.urgency = webpush.UrgencyHigh

@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"github.com/coreos/go-oidc/v3/oidc"
-	lru "github.com/hashicorp/golang-lru/v2"
 	"golang.org/x/oauth2"
 
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
+	"github.com/rookery-chat/rookery/protocol/expiring"
 )
 
 const (
@@ -36,7 +36,7 @@ type Provider struct {
 // Client talks to identity providers.
 type Client struct {
 	http        *http.Client
-	discoveries *lru.Cache[string, *discovery] // by issuer
+	discoveries expiring.Cache[string, *discovery] // by issuer
 
 	Discord discord.Site
 }
@@ -44,7 +44,6 @@ type Client struct {
 // discovery is what a provider publishes about itself.
 type discovery struct {
 	*oidc.Provider
-	expires  time.Time
 	metadata struct {
 		KeysURL     string   `json:"jwks_uri"`
 		Claims      []string `json:"claims_supported"`
@@ -54,8 +53,7 @@ type discovery struct {
 
 // NewClient returns a Client.
 func NewClient() *Client {
-	discoveries, _ := lru.New[string, *discovery](protocol.MaxSSOProviders) // fails only for sizes below one
-	c := &Client{discoveries: discoveries}
+	c := &Client{discoveries: expiring.New[string, *discovery](protocol.MaxSSOProviders, discoveryLifetime)}
 	c.http = &http.Client{Transport: transport{&c.Discord}, Timeout: requestTimeout}
 	return c
 }
@@ -86,14 +84,14 @@ func (t transport) RoundTrip(req *http.Request) (*http.Response, error) {
 }
 
 func (c *Client) discover(ctx context.Context, issuer string) (*discovery, error) {
-	if d, ok := c.discoveries.Get(issuer); ok && time.Now().Before(d.expires) {
+	if d, ok := c.discoveries.Get(issuer); ok {
 		return d, nil
 	}
 	provider, err := oidc.NewProvider(oidc.ClientContext(ctx, c.http), issuer)
 	if err != nil {
 		return nil, err
 	}
-	d := &discovery{Provider: provider, expires: time.Now().Add(discoveryLifetime)}
+	d := &discovery{Provider: provider}
 	if err := provider.Claims(&d.metadata); err != nil {
 		return nil, err
 	}

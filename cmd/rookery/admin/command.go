@@ -43,6 +43,9 @@ type Settings struct {
 	RefusedTypes    string            // the value of --refuse-files
 	BucketVariables map[string]string // environment variables with the address and the credentials of the bucket
 	BackupTo        blob.Address      `json:"-"` // for a stopped server; empty: --backup-to names no destination
+
+	HasEmbeddedPostgres bool
+	MissingMediaServer  string // how to get a built-in media server that runs; empty: there is one, or none is wanted
 }
 
 // Port is an address at which the server listens.

@@ -102,22 +102,19 @@ func anyAnswers(ctx context.Context, seeds []string) bool {
 	return false
 }
 
-// checkVoice checks that voice calls work, as far as that can be seen from this machine.
+// checkVoice checks that calls are set up. It doesn't start or reach the media server.
 func (e *examination) checkVoice(ctx context.Context) {
 	const subject = "voice"
 	switch {
 	case !e.HasVoice:
 		e.ok(subject, "it is off")
-	case e.server == nil || e.server.Token == "": // skip the health check: it needs a running server and an owner's token
-		e.ok(subject, "the media server starts with the server")
-	default:
-		health, err := call(ctx, e.server, protocol.VoiceHealthGet, protocol.None{})
-		if err != nil || !health.Configured {
-			e.problem(subject, "see the server's log", "the server has no media server, so calls do not work")
-			return
+	case e.MissingMediaServer != "": // no problem, because chat works
+		e.note(subject, e.MissingMediaServer, "this server carries no calls, because it has no media server")
+	default: // the built-in media server starts only with the first call
+		e.ok(subject, "it is on; check the media server and its ports with the connection test in the web client")
+		if e.server != nil && e.server.Token != "" {
+			e.checkMediaAddress(ctx)
 		}
-		e.ok(subject, "the media server runs; check its ports from outside with the connection test in the web client")
-		e.checkMediaAddress(ctx)
 	}
 }
 

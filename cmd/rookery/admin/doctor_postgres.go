@@ -43,6 +43,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 		return
 	}
 	e.ok(subject, "version %s is running", d.Version)
+	e.checkPostgresVersion(d.MajorVersion)
 	e.checkWrites(ctx, db, &d)
 	e.checkRights(ctx, db, &d)
 	e.checkConnections(db.Connections(), &d)
@@ -114,6 +115,20 @@ func (e *examination) checkStoppedPostgres(ctx context.Context) {
 		return
 	}
 	e.ok("postgres", "version %d starts with the server; run doctor again then to check the database", version)
+	e.checkPostgresVersion(version)
+}
+
+// checkPostgresVersion reports a major version that still runs, but has lost its support.
+func (e *examination) checkPostgresVersion(major int) {
+	if major >= persistence.SupportedPostgres {
+		return
+	}
+	remedy := "stop all nodes and upgrade Postgres with pg_upgrade (pg_upgradecluster on Debian and Ubuntu), or through your provider"
+	if e.HasEmbeddedPostgres {
+		remedy = embedded.UpgradeAdvice()
+	}
+	e.note("postgres", remedy, "version %d is no longer supported; the server keeps running, but use %d or newer",
+		major, persistence.SupportedPostgres)
 }
 
 // checkWrites checks that the database accepts a write like those of the server.

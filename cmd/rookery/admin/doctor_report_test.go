@@ -2,6 +2,7 @@ package admin
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -19,6 +20,26 @@ func TestFindingsForOwners(t *testing.T) {
 	}
 	if got := forOwners(e.findings); !slices.Equal(got, want) {
 		t.Errorf("got %v", got)
+	}
+}
+
+func TestDoctorNotesUnsupportedPostgres(t *testing.T) {
+	for _, c := range []struct {
+		major      int
+		isEmbedded bool
+		remedy     string // empty: no finding
+	}{
+		{14, true, "install Postgres 17 beside the old one"}, {14, false, "pg_upgrade"},
+		{15, true, ""}, {15, false, ""}, {18, false, ""},
+	} {
+		e := examination{Settings: Settings{HasEmbeddedPostgres: c.isEmbedded}}
+		e.checkPostgresVersion(c.major)
+		isNoted := slices.ContainsFunc(e.findings, func(f finding) bool {
+			return f.State == stateNote && strings.Contains(f.Text, "15 or newer") && strings.Contains(f.Remedy, c.remedy)
+		})
+		if c.remedy != "" && !isNoted || c.remedy == "" && len(e.findings) > 0 {
+			t.Errorf("%+v: got %v", c, e.findings)
+		}
 	}
 }
 

@@ -17,6 +17,9 @@ func newTable(out io.Writer) *tabwriter.Writer {
 
 // writePlan prints what an import has found and what it will do.
 func writePlan(out io.Writer, job importer.Job) error {
+	if job.Warning != "" {
+		fmt.Fprintf(out, "Warning: %s\n\n", job.Warning)
+	}
 	fmt.Fprintf(out, "Found in %s:\n\n", importer.Printable(job.Origin))
 	table := newTable(out)
 	for _, f := range job.Found {

@@ -143,8 +143,8 @@ func testExport(t *testing.T, n *node, owner *load.Owner, token string) {
 			t.Errorf("%s of the export is %q, want it to contain %q", file, files[file], want)
 		}
 	}
-	if len(files) != 52 || strings.Contains(files["profile.jsonl"], "argon2") {
-		t.Errorf("export has %d files, want 52 without a password hash: %s", len(files), files["profile.jsonl"])
+	if len(files) != 53 || strings.Contains(files["profile.jsonl"], "argon2") {
+		t.Errorf("export has %d files, want 53 without a password hash: %s", len(files), files["profile.jsonl"])
 	}
 }
 

@@ -148,7 +148,8 @@ func TestClips(t *testing.T) {
 func (c *clipTest) testLibrary(t *testing.T) {
 	t.Helper()
 	res := fetch(t, "GET", c.stage.nodes[1].url()+"/api/livekit/clips", c.me.api.Token)
-	want := fmt.Sprintf(`[{"id":"%s","fileId":"%s","channelId":"%s","durationSeconds":60,"isPublic":false,"capturedAt":"%s","downloadUrl":"/file/%s","sizeBytes":%d,"filename":"replay.mp4"}`,
+	want := fmt.Sprintf(`[{"id":"%s","fileId":"%s","channelId":"%s","durationSeconds":60,"isPublic":false,"capturedAt":"%s",`+
+		`"downloadUrl":"/file/%s","sizeBytes":%d,"filename":"replay.mp4","name":null,"hasThumbnail":false,"hasVoices":false}`,
 		c.clip.ID, c.clip.File, c.scene.vars["voice"], c.clip.At.Time().UTC().Format("2006-01-02T15:04:05.000Z"), c.clip.File, len(clipContent))
 	if res.StatusCode != http.StatusOK || !strings.HasPrefix(res.body, want) {
 		t.Errorf("list of clips: got %d %s, want 200 %s", res.StatusCode, res.body, want)

@@ -46,8 +46,8 @@
 //
 // # Environment
 //
-// ROOKERY_TEST_BINARY names the server to test; without it the tests build one. A test fails if a server that
-// was built with -race reports a data race. ROOKERY_TEST_SOAK runs the long versions of fault tests, and all cases where
-// other runs take a sample. ROOKERY_TEST_SEED repeats the random choices of a test. With "go test -artifacts", the tests
-// of network faults keep the whole log of each node.
+// ROOKERY_TEST_BINARY names the server to test, with rookery-media beside it; without it the tests build both.
+// A test fails if a server that was built with -race reports a data race. ROOKERY_TEST_SOAK runs the long versions of
+// fault tests, and all cases where other runs take a sample. ROOKERY_TEST_SEED repeats the random choices of a test. With
+// "go test -artifacts", the tests of network faults keep the whole log of each node.
 package servertest

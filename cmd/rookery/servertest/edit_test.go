@@ -115,7 +115,7 @@ var withoutBase = map[string]string{
 		dm.pin email.setLanguage email.setSummary instance.requireFactor instance.setIcon language.set notification.setOverride
 		notification.updateSettings poll.vote preference.arrange preference.mute preference.update presence.set privacy.set publication.set
 		raid.setLockdown role.assignMany role.take saved.set scheduledEvent.setInterest scheduledEvent.setOccurrence sso.require
-		thread.addFollower user.ban user.role voice.raiseHand voice.setSpeaker`,
+		dictionary.add thread.addFollower user.ban user.role voice.raiseHand voice.setSpeaker`,
 	"one value of the caller's login": `account.addAuthenticator account.password account.renamePasskey account.setPassword
 		account.setUsername email.set`,
 	"no settings":             `import.append import.part interaction.editAnswer message.edit upload.append upload.create`,

@@ -67,8 +67,10 @@ func furtherTextRows() (rows []row) {
 	const (
 		wordRule = `"rule":{"kind":"WORDS","block":true,"sites":null}}`
 		linkRule = `"rule":{"kind":"LINKS","block":true,"words":null,"patterns":null,"allowed":null}}`
+		look     = `{"base":"#000000","accent":"#ffffff","tint":1}`
 	)
 	for _, r := range []struct{ operation, persona, request string }{
+		{"appearance.update", "m", `{"customDark":` + look + `,"customLight":` + look + `}`},
 		{"automod.create", "A", `{"communityId":"$community",` + wordRule},
 		{"automod.create", "A", `{"communityId":"$community",` + linkRule},
 		{"automod.update", "A", `{"communityId":"$community","ruleId":"$autoModRule",` + wordRule},

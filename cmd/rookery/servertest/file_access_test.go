@@ -96,7 +96,7 @@ func TestFilesUploadedFirst(t *testing.T) {
 		if err := me.Call(within(t), tt.method, tt.path, body, nil); err != nil {
 			t.Fatal(err)
 		}
-		for path, status := range map[string]int{"": 200, "/metadata": 200, "/signed-url": 200, "/thumbnail": 404} {
+		for path, status := range map[string]int{"": 200, "/metadata": 200, "/signed-url": 200, "/thumbnail": 200} {
 			for user, token := range map[string]string{"author": scene.token, "member": witness} {
 				if res := fetch(t, "GET", fileURL+path, token); res.StatusCode != status {
 					t.Errorf("file %s, %s as %s: got %d %.200s, want %d", tt.name, path, user, res.StatusCode, res.body, status)

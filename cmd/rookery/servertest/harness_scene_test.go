@@ -70,6 +70,7 @@ type stage struct {
 	ownerID        string // user who set the instance up
 	instanceRoles  map[string]protocol.AnyID
 	files          string       // directory of uploads; only the shared stage has one
+	usesFlags      bool         // its tokens are those of Semaphore Chat's current clients
 	instanceActor  sync.Mutex   // see awaitCapacity
 	scenes         atomic.Int64 // see analyzeAsItGrows
 }
@@ -121,7 +122,7 @@ func (s *stage) token(t *testing.T, user protocol.AnyID, session protocol.AnyID)
 	now := time.Now()
 	token, err := jwt.NewWithClaims(jwt.SigningMethodHS256, jwt.MapClaims{
 		"username": "u", "role": "USER", "sid": session.String(), "sub": user.String(), "jti": newID().String(),
-		"iat": now.Unix(), "exp": now.Add(time.Hour).Unix(),
+		"iat": now.Unix(), "exp": now.Add(time.Hour).Unix(), "flags": s.usesFlags,
 	}).SignedString(s.accessTokenKey)
 	if err != nil {
 		t.Fatal(err)

@@ -24,13 +24,19 @@ type socketClient struct {
 // newSocketClient connects a client of a user to a node.
 func newSocketClient(t *testing.T, name, id, token string, n *node) *socketClient {
 	t.Helper()
+	return newClientOfProtocol(t, name, id, token, n, 0 /* names no protocol */)
+}
+
+func newClientOfProtocol(t *testing.T, name, id, token string, n *node, version int) *socketClient {
+	t.Helper()
 	client := &socketClient{t: t, name: name, id: id, api: n.api().WithToken(token)}
 	var err error
-	client.socket, err = load.Dial(within(t), n.addr, load.Options{Token: token, OnEvent: func(name string, payload json.RawMessage) {
+	record := func(name string, payload json.RawMessage) {
 		client.mu.Lock()
 		defer client.mu.Unlock()
 		client.received = append(client.received, receivedEvent{name, slices.Clone(payload)})
-	}})
+	}
+	client.socket, err = load.Dial(within(t), n.addr, load.Options{Token: token, Protocol: version, OnEvent: record})
 	if err != nil {
 		t.Fatalf("%s: %v", name, err)
 	}

@@ -134,9 +134,8 @@ func (c *watchedCommunity) get(m *watchedMember, path, token string) response {
 func (c *watchedCommunity) checkFiles(m *watchedMember, now sights) {
 	for _, ch := range c.textChannels() {
 		reads := now[memberAndChannel{m, ch}].reads
-		// Only videos have thumbnails. The answer that there is none follows the check of the permission.
 		thumbnail := c.get(m, "/api/file/"+ch.file+"/thumbnail", m.token)
-		c.expect(m, ch, "the thumbnail", thumbnail.StatusCode != http.StatusForbidden, reads)
+		c.expect(m, ch, "the thumbnail", thumbnail.StatusCode == http.StatusOK, reads)
 		if link, signed := ch.links[m]; signed {
 			c.expect(m, ch, "a link that was signed earlier", c.get(m, link, "").StatusCode == http.StatusOK, reads)
 		}

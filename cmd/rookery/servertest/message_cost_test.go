@@ -41,7 +41,7 @@ var multipurpose = regexp.MustCompile(`^(begin|commit|SELECT set_config|INSERT I
 // the polls that an idle node skips: they run for half a minute whenever a pulse happens to see a queued notification.
 var byTheClock = regexp.MustCompile(`^(WITH deleted AS \(DELETE FROM commit_stamp|UPDATE server_registration|SELECT k.user_id|` +
 	`SELECT left\(encode\(sha256|SELECT DISTINCT kind, id FROM untold_change|UPDATE import_task|SELECT host, port|` +
-	`SELECT id FROM voice_room|SELECT \(SELECT coalesce\(min\(queued_at\))`)
+	`SELECT id FROM voice_room|SELECT \(SELECT coalesce\(min\(queued_at\)|WITH renewed AS \( ?UPDATE server_registration)`)
 
 // less subtracts the background. Its jobs come in bursts, so statements of its own are left out instead of subtracted.
 func (u usage) less(idle usage) databaseCost {

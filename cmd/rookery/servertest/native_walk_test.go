@@ -29,6 +29,7 @@ var restOnlyReasons = map[string]string{
 	"upload.finish":   "the HTTP server stores the file",
 	"import.part":     "the body is a part of a file",
 
+	"replay.getSnapshot":    "the answer is a stream of bytes",
 	"calendarFeed.download": "the answer is a file for calendar apps",
 }
 
@@ -38,7 +39,7 @@ var nativeShapes = map[string]struct{ shape, reason string }{
 	"message.send":      {`{"id":"","sentAt":"","seq":0}`, "the message itself arrives as an event"},
 	"thread.reply":      {`{"id":"","sentAt":"","seq":0}`, "the message itself arrives as an event"},
 	"dm.send":           {`{"id":"","sentAt":"","seq":0}`, "there is no REST form"},
-	"presence.bulk":     {`{"presence":{"any id":false}}`, "a caller with a socket is online"},
+	"presence.bulk":     {`{"idleUserIds":[],"presence":{"any id":false}}`, "a caller with a socket is online"},
 	"session.login":     {`{"accessToken":"","refreshToken":""}`, "there is no cookie for the refresh token"},
 	"session.refresh":   {"", "the refresh token is in the body, not in a cookie"},
 	"account.password":  {`{"accessToken":"","refreshToken":""}`, "there is no cookie for the refresh token"},

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/httpapi/login/passkey"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -46,7 +47,8 @@ func (u *factorUser) addPasskeyAt(domain, origin string) softwareKey {
 
 func (k softwareKey) create(challenge factorReply) map[string]any {
 	k.flags |= hasCredential
-	public, _ := cbor.Marshal(map[int]any{1: 1, 3: -8, -1: 6, -2: k.private.Public()}) // Ed25519 in COSE
+	// Ed25519 in COSE. Like some devices, this one doesn't sort the keys of its maps.
+	public := slices.Concat([]byte{0xa4, 0x03, 0x27, 0x01, 0x01, 0x20, 0x06, 0x21, 0x58, 0x20}, k.private.Public().(ed25519.PublicKey))
 	data := slices.Concat(k.authenticatorData(), make([]byte, 16) /* the model */, []byte{0, byte(len(k.id))}, k.id[:], public)
 	attestation, _ := cbor.Marshal(map[string]any{"fmt": "none", "attStmt": struct{}{}, "authData": data})
 	return k.answer(map[string][]byte{"clientDataJSON": k.clientData("webauthn.create", challenge), "attestationObject": attestation})
@@ -75,6 +77,17 @@ func (k softwareKey) answer(fields map[string][]byte) map[string]any {
 		response[name] = base64.RawURLEncoding.EncodeToString(value)
 	}
 	return map[string]any{"id": id, "rawId": id, "type": "public-key", "response": response}
+}
+
+func TestPasskeyDomain(t *testing.T) {
+	for publicURL, want := range map[string]string{
+		"https://chat.example.com:8443": "chat.example.com", "http://chat.localhost": "chat.localhost",
+		"": "localhost", "https://192.0.2.1": "localhost", "https://chat": "localhost", "http://chat.example.com": "localhost",
+	} {
+		if got := passkey.DomainOf(publicURL); got != want {
+			t.Errorf("%q: got %s, want %s", publicURL, got, want)
+		}
+	}
 }
 
 func TestPasskeyAnswers(t *testing.T) {

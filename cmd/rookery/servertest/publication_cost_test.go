@@ -73,7 +73,7 @@ func TestPublicPageCost(t *testing.T) {
 		cost, err := postgres.Take(t.Context())
 		check(err)
 		for _, s := range cost.Statements {
-			if s.Calls >= repeats && chatTables.MatchString(s.SQL) { // others are background work
+			if s.Calls >= repeats && chatTables.MatchString(s.SQL) && !byTheClock.MatchString(s.SQL) { // others are background work
 				calls, buffers = calls+s.Calls/repeats, buffers+s.Buffers/repeats
 			}
 		}

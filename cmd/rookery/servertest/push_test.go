@@ -61,14 +61,20 @@ func (b *pushBrowser) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		b.t.Errorf("decrypt a push: %v", err)
 		return
 	}
-	if data, _ := p["data"].(map[string]any); data["eventId"] == nil && r.Header.Get("TTL") != "86400" { // an event's ends at its start
+	if data, _ := p["data"].(map[string]any); !expiresEarly(data) && r.Header.Get("TTL") != "86400" {
 		b.t.Errorf("the TTL is %s, want 86400", r.Header.Get("TTL"))
 	}
 	p["urgency"], p["topic"] = r.Header.Get("Urgency"), r.Header.Get("Topic")
+	p["ttl"], p["path"] = r.Header.Get("TTL"), r.URL.Path
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.pushes = append(b.pushes, p)
 	w.WriteHeader(b.status)
+}
+
+// expiresEarly reports whether a push is about an event or a call.
+func expiresEarly(data map[string]any) bool {
+	return data["eventId"] != nil || strings.Contains(fmt.Sprint(data["type"]), "CALL")
 }
 
 // verifySignature checks the Authorization header (RFC 8292).
@@ -260,9 +266,12 @@ func startPushBrowser(t *testing.T) (b *pushBrowser, certificate string) {
 // subscribe registers the browser for the pushes of a user.
 func (b *pushBrowser) subscribe(user *socketClient) {
 	b.t.Helper()
-	user.call("POST", "/api/push/subscribe", map[string]any{"endpoint": b.endpoint, "keys": map[string]string{
-		"p256dh": base64.RawURLEncoding.EncodeToString(b.key.PublicKey().Bytes()), "auth": base64.RawURLEncoding.EncodeToString(b.auth),
-	}}, nil)
+	user.call("POST", "/api/push/subscribe", map[string]any{"endpoint": b.endpoint, "keys": b.keys()}, nil)
+}
+
+func (b *pushBrowser) keys() map[string]string {
+	encode := base64.RawURLEncoding.EncodeToString
+	return map[string]string{"p256dh": encode(b.key.PublicKey().Bytes()), "auth": encode(b.auth)}
 }
 
 // checkMentionPush checks a push about the message "first" that the owner sent to #general.

@@ -169,6 +169,10 @@ func compareAnswers(t *testing.T, n *node, recorded []byte) {
 
 func compareAnswer(t *testing.T, was recordedAnswer, got answer) {
 	is := newRecordedAnswer(was.As, was.Path, got)
+	const serverOwner = "me-63520bd0-7900-4635" // the release refused them the files of channels that they hadn't joined
+	if was.As == serverOwner && was.Status == http.StatusForbidden && strings.HasPrefix(was.Path, "/api/file/") {
+		return
+	}
 	if is.Status != was.Status {
 		t.Errorf("%s has the status %d, was %d: %s, was %s", was.Path, is.Status, was.Status, is.Body, was.Body)
 		return
@@ -206,6 +210,8 @@ var changingValues = regexp.MustCompile(strings.Join([]string{
 	`^/api/reports/community/.*=open\.reports\[\]\.(updatedAt is "|count is (4, was 3|5, was 4))`,
 	// The release found strangers too.
 	`^/api/users/search\?communityId=.* is another list`,
+	// The release had no thumbnails of pictures. Those that were recorded without their bytes now lack these instead.
+	`\.hasThumbnail is true, was false`, `/thumbnail\.(errorCode is "FILE_NOT_FOUND"|message is "File not found")`,
 	// These contain times that shiftTimes can't reach.
 	`audit.*\.continuationToken is "`, `\.interaction(_metadata)?\.id is "\d+"`,
 }, "|"))

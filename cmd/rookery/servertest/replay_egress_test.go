@@ -57,8 +57,8 @@ func newEgressTest(t *testing.T, database string) *egressTest {
 	var webhookURL string
 	s.webhooks, webhookURL = startWebhookProxy(t)
 	// The shell command adds the address of Redis to the configuration of the media server.
-	_, flags := startLiveKit(t, webhookURL, "/bin/sh", "-c", `sed -u 's,^{,{"redis":{"address":"'"$1"'"}\,,' | "$0" sfu`,
-		testenv.Server(t), redis.Addr())
+	_, flags := startLiveKit(t, webhookURL, "/bin/sh", "-c", `sed -u 's,^{,{"redis":{"address":"'"$1"'"}\,,' | "$0"`,
+		testenv.MediaServer(t), redis.Addr())
 	nodes := startCluster(t, database, 2, append(flags,
 		"--files", t.TempDir(), "--replay-mode", "egress", "--replay-segments", s.segments, "--replay-egress-output", egressOutputDir,
 		"--replay-segment-length", "1s")...)

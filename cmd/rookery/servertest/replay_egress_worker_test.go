@@ -14,6 +14,7 @@ import (
 	"github.com/livekit/protocol/livekit"
 	"github.com/livekit/protocol/rpc"
 	"github.com/livekit/psrpc"
+	"github.com/livekit/psrpc/pkg/bus/redisbus"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/rookery-chat/rookery/persistence/redistest"
@@ -44,7 +45,7 @@ type egressJob struct {
 
 func newEgressWorker(t *testing.T, redis *redistest.Server, dir string) *egressWorker {
 	t.Helper()
-	w := &egressWorker{t: t, bus: psrpc.NewRedisMessageBus(redis.Client()), dir: dir, jobs: map[string]*egressJob{}}
+	w := &egressWorker{t: t, bus: redisbus.New(redis.Client()), dir: dir, jobs: map[string]*egressJob{}}
 	var err error
 	if w.io, err = rpc.NewIOInfoClient(w.bus); err != nil {
 		t.Fatal(err)
@@ -135,10 +136,6 @@ func (w *egressWorker) recordTestPattern(request *livekit.TrackCompositeEgressRe
 		"-c:v", "libx264", "-preset", "ultrafast", "-profile:v", "baseline", "-pix_fmt", "yuv420p", "-threads", "1", "-sc_threshold", "0",
 		"-g", fmt.Sprint(options.Framerate*int32(output.SegmentDuration)), "-f", "hls", "-hls_time", fmt.Sprint(output.SegmentDuration), "-hls_list_size", "0",
 		"-hls_flags", "program_date_time", "-hls_segment_filename", filepath.Join(dir, name+"_%05d.ts"), filepath.Join(dir, output.PlaylistName))
-}
-
-func (w *egressWorker) UpdateEgress(context.Context, *livekit.UpdateEgressRequest) (*livekit.EgressInfo, error) {
-	return nil, psrpc.NewErrorf(psrpc.Unimplemented, "not needed")
 }
 
 func (w *egressWorker) UpdateStream(context.Context, *livekit.UpdateStreamRequest) (*livekit.EgressInfo, error) {

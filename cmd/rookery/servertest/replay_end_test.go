@@ -219,7 +219,7 @@ func TestReplayRefusesVP8(t *testing.T) {
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	// The shell command replaces H.264 by VP8 in the configuration of the media server.
-	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `sed -u s,video/h264,video/vp8, | "$0" sfu`, testenv.Server(t))
+	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `sed -u s,video/h264,video/vp8, | "$0"`, testenv.MediaServer(t))
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t))...)
 	vp8 := filepath.Join(t.TempDir(), "x.ivf")
 	mediatest.Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc2=size=320x180:rate=5:duration=60",
@@ -242,7 +242,7 @@ func TestExternalMediaServerDies(t *testing.T) {
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	pidFile := filepath.Join(t.TempDir(), "pid")
-	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `echo $$ >"$1" && exec "$0" sfu`, testenv.Server(t), pidFile)
+	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `echo $$ >"$1" && exec "$0"`, testenv.MediaServer(t), pidFile)
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--replay-segment-length", "1s")...)
 	s := newStudio(t, []*node{n}, screenVideo())
 	d := startDriver(t)

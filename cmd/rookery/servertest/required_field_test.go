@@ -45,6 +45,7 @@ var nestedValues = []struct {
 	{"Override", `me override.change {"id":"$second","overwrites":[%s]}`, `{"targetType":"EVERYONE"}`, ""},
 	{"ListedCommunity", `me preference.arrange {"communities":[%s]}`, `{}`, ""},
 	{"AutoModSettings", `me automod.create {"communityId":"$community","rule":%s}`, `{"name":"A","kind":"INVITES","block":true}`, "block"},
+	{"CustomLook", `me appearance.update {"customDark":%s}`, `{"base":"#112233","accent":"#445566","tint":2,"shade":"night"}`, ""},
 	{"Schedule", inEvent(`%s`), `{"timeZone":"Europe/Paris","start":"2090-05-01T20:00"}`, ""},
 	{"Repeat", inEvent(`{"timeZone":"Europe/Paris","start":"2090-05-01T20:00","repeat":%s}`), `{"frequency":"daily"}`, ""},
 	{"ApplicationAnswer", `me application.submit {"communityId":"$gatedCommunity","code":"$gatedInvite","answers":[%s]}`,

@@ -145,7 +145,7 @@ func (s *semaphore09) listsMembers() {
 	if want := []string{"0 owner Community Admin", "0 alice Member", "0 bob Member", "1 carol Member"}; !slices.Equal(got, want) {
 		s.t.Errorf("got the members %q, want %q", got, want)
 	}
-	s.request(200, "GET /membership/community/"+s.community+"?limit=3", "", new([]protocol.Membership)) // as earlier programs ask
+	s.request(200, "GET /membership/community/"+s.community+"?limit=3", "", new(protocol.MemberPage)) // as the apps ask
 }
 
 func (s *semaphore09) writesFlags() {

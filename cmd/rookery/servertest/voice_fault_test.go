@@ -39,7 +39,7 @@ func (n *node) mediaServerPID() int {
 		}
 		// The state and the parent follow the name, which may contain spaces.
 		rest := strings.Fields(string(stat[strings.LastIndexByte(string(stat), ')')+1:]))
-		if len(rest) > 1 && rest[1] == strconv.Itoa(n.cmd.Process.Pid) && strings.HasSuffix(string(line), "\x00sfu\x00") {
+		if len(rest) > 1 && rest[1] == strconv.Itoa(n.cmd.Process.Pid) && strings.HasSuffix(string(line), "rookery-media\x00") {
 			return pid
 		}
 	}

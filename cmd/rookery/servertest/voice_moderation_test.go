@@ -58,7 +58,11 @@ func (s *callScene) publish(room *lksdk.Room, source livekit.TrackSource) string
 		p := room.LocalParticipant.Permissions()
 		return p.CanPublish && (len(p.CanPublishSources) == 0 || slices.Contains(p.CanPublishSources, source))
 	})
-	track, err := publishAudio(s.t, room, source)
+	publish := publishAudio
+	if source == livekit.TrackSource_CAMERA || source == livekit.TrackSource_SCREEN_SHARE {
+		publish = publishVideo
+	}
+	track, err := publish(s.t, room, source)
 	if err != nil {
 		s.t.Fatalf("publish %v, while %v with %v: %v", source, room.ConnectionState(), room.LocalParticipant.Permissions(), err)
 	}
@@ -136,8 +140,23 @@ func (s *callScene) testMove() {
 	if len(s.driver.received("bob", "voiceMoved")) > 0 {
 		s.t.Error("bob has learned where alice went")
 	}
+	s.checkRemoval(bob, listener.room, lounge, booth)
 	s.checkAudited("voice.move", 1)
 	s.checkAudited("voice.disconnect", 1)
+}
+
+// checkRemoval disconnects a user as the clients of Semaphore Chat do, which name the call.
+func (s *callScene) checkRemoval(u voiceUser, room *lksdk.Room, channel, otherChannel string) {
+	path := func(channel string) string { return "/api/livekit/channels/" + channel + "/remove-participant" }
+	body := map[string]string{"participantIdentity": u.id}
+	s.awaitCaller(channel, u)
+	s.checkRefusal("not in the call", s.ownerUser, "POST", path(otherChannel), body)
+	var reply protocol.Success
+	if s.callAsOwner("POST", path(channel), body, &reply); !reply.Success {
+		s.t.Error("the removal reports no success")
+	}
+	await(s.t, "the user is removed", disconnected(room))
+	s.checkAudited("voice.remove", 1)
 }
 
 // testUserLimit has users on two nodes race for one seat, with tokens from before the limit.
@@ -193,8 +212,7 @@ func (s *callScene) testDeafen() {
 	listener.receives("afterward", voice)
 }
 
-// testSources takes each permission away during a call, and returns it. The media server goes by a track's source alone,
-// so audio can stand in for video.
+// testSources takes each permission away during a call, and returns it.
 func (s *callScene) testSources() {
 	alice, bob := s.addUser("alice", 0), s.addUser("bob", 1)
 	lounge := s.newVoiceChannel(s.owner.Community, "lounge")
@@ -223,8 +241,10 @@ func (s *callScene) testDisguisedAudio() {
 	if got := getStatus(within(s.t), s.t, s.nodes[0].url()+"/rtc/validate?publish=x&access_token="+token.Token); got != http.StatusUnauthorized {
 		s.t.Errorf("a second connection: got %d, want 401", got)
 	}
+	if _, err := publishAudio(s.t, room, livekit.TrackSource_CAMERA); err == nil {
+		s.t.Error("the media server accepts audio as a camera")
+	}
 	s.publish(room, livekit.TrackSource_CAMERA)
-	await(s.t, "alice is disconnected", disconnected(room))
 }
 
 func (s *callScene) testStage() {

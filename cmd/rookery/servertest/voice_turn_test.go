@@ -10,7 +10,7 @@ import (
 
 	"github.com/gorilla/websocket"
 	"github.com/livekit/protocol/livekit"
-	"github.com/pion/stun/v3"
+	"github.com/pion/stun/v4"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"

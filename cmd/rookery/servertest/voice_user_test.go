@@ -167,7 +167,24 @@ func publishMicrophone(t *testing.T, r *lksdk.Room) (*lksdk.LocalTrackPublicatio
 
 func publishAudio(t *testing.T, r *lksdk.Room, source livekit.TrackSource) (*lksdk.LocalTrackPublication, error) {
 	t.Helper()
-	track, err := lksdk.NewLocalTrack(webrtc.RTPCodecCapability{MimeType: webrtc.MimeTypeOpus, ClockRate: 48000, Channels: 2})
+	opus := webrtc.RTPCodecCapability{MimeType: webrtc.MimeTypeOpus, ClockRate: 48000, Channels: 2}
+	return publishRepeated(t, r, source, opus, opusSilence)
+}
+
+// publishVideo publishes what a media server takes for key frames of H.264: parameters for 640x360, and the start of a picture.
+func publishVideo(t *testing.T, r *lksdk.Room, source livekit.TrackSource) (*lksdk.LocalTrackPublication, error) {
+	t.Helper()
+	const keyFrame = "\x00\x00\x01\x67\x42\xc0\x1e\xd9\x00\xa0\x2f\xf9\x50" + "\x00\x00\x01\x68\xcb\x83\xcb\x20" +
+		"\x00\x00\x01\x65\x88\x84"
+	return publishRepeated(t, r, source, webrtc.RTPCodecCapability{MimeType: webrtc.MimeTypeH264, ClockRate: 90000}, []byte(keyFrame))
+}
+
+// publishRepeated publishes a track that repeats one sample until the test ends.
+func publishRepeated(
+	t *testing.T, r *lksdk.Room, source livekit.TrackSource, codec webrtc.RTPCodecCapability, sample []byte,
+) (*lksdk.LocalTrackPublication, error) {
+	t.Helper()
+	track, err := lksdk.NewLocalTrack(codec)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -184,7 +201,7 @@ func publishAudio(t *testing.T, r *lksdk.Room, source livekit.TrackSource) (*lks
 		for {
 			select {
 			case <-ticker.C:
-				_ = track.WriteSample(media.Sample{Data: opusSilence, Duration: frame}, nil) // fails after the user has left
+				_ = track.WriteSample(media.Sample{Data: sample, Duration: frame}, nil) // fails after the user has left
 			case <-ctx.Done():
 				return
 			}

@@ -147,7 +147,7 @@ func (p *webhookProxy) awaitHeld(event string) webhook {
 	}
 }
 
-// startLiveKit starts a media server that belongs to no node. command runs it, usually with "rookery sfu".
+// startLiveKit starts a media server that belongs to no node. command runs it, usually testenv.MediaServer.
 // It returns the server, its URL, and the flags with which a node uses it.
 func startLiveKit(t *testing.T, webhook string, command ...string) (url string, flags []string) {
 	t.Helper()
@@ -170,7 +170,7 @@ func TestVoiceExternal(t *testing.T) {
 	testenv.Part(t, "media")
 	t.Parallel()
 	webhooks, webhookURL := startWebhookProxy(t)
-	url, flags := startLiveKit(t, webhookURL, testenv.Server(t), "sfu")
+	url, flags := startLiveKit(t, webhookURL, testenv.MediaServer(t))
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t))...)
 	webhooks.setTarget(n.url() + reportPath)
 	s := newCallScene(t, []*node{n})
@@ -222,7 +222,7 @@ func TestVoiceWebhookRetry(t *testing.T) {
 	t.Parallel()
 	webhooks, webhookURL := startWebhookProxy(t)
 	webhooks.unavailableUntil = untilFirstReport
-	_, flags := startLiveKit(t, webhookURL, testenv.Server(t), "sfu")
+	_, flags := startLiveKit(t, webhookURL, testenv.MediaServer(t))
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--voice-reconcile-interval", "1h")...)
 	webhooks.setTarget(n.url() + reportPath)
 	s := newCallScene(t, []*node{n})

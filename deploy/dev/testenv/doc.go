@@ -7,7 +7,8 @@
 // If the machine lacks a program, a built file or root, the test skips and says why. If the variable CI is set, the test
 // fails instead, so that CI can't lose coverage unnoticed. A quick test that asks for one of them fails on every machine.
 //
-// The cache of go test sees the files that a test reads, but not those that its child processes read. Server and Watch tell it.
+// The cache of go test sees the files that a test reads, but not those that its child processes read. Server, MediaServer and
+// Watch tell it.
 //
 // # Concurrency
 //

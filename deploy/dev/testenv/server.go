@@ -2,6 +2,7 @@ package testenv
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -10,13 +11,19 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
+	"time"
 )
 
-const serverPackage = "github.com/rookery-chat/rookery/cmd/rookery"
+const (
+	serverModule    = "github.com/rookery-chat/rookery"
+	mediaServerName = "rookery-media"
+	binaryVariable  = "ROOKERY_TEST_BINARY"
+)
 
-// Server returns the path of the server under test. That is ROOKERY_TEST_BINARY, or else a build with the tags and the race detector
-// of the test itself. After a change to the server, go test runs the package's tests again.
+// Server returns the path of the server under test, which has MediaServer beside it. That is ROOKERY_TEST_BINARY, or else a build
+// with the tags and the race detector of the test itself. After a change to the server, go test runs the package's tests again.
 func Server(t testing.TB) string {
 	t.Helper()
 	path, err := server()
@@ -26,21 +33,87 @@ func Server(t testing.TB) string {
 	return path
 }
 
+// MediaServer returns the path of rookery-media. It is beside ROOKERY_TEST_BINARY, or else built and watched like Server.
+func MediaServer(t testing.TB) string {
+	t.Helper()
+	path, err := mediaServer()
+	if err != nil {
+		t.Fatalf("build the media server: %v", err)
+	}
+	return path
+}
+
 var server = sync.OnceValues(func() (string, error) {
-	if path := os.Getenv("ROOKERY_TEST_BINARY"); path != "" {
+	media, err := mediaServer()
+	if err != nil {
+		return "", err
+	}
+	if path := os.Getenv(binaryVariable); path != "" {
 		_, err := os.Stat(path) // go test notes it only within the module, so others need -count=1
 		return path, err
 	}
-	if err := watch(serverPackage); err != nil {
+	path, err := buildCommand("rookery")
+	if err != nil {
 		return "", err
 	}
-	return build(serverPackage)
+	return linkTogether(path, media)
 })
+
+var mediaServer = sync.OnceValues(func() (string, error) {
+	if path := os.Getenv(binaryVariable); path != "" {
+		path = filepath.Join(filepath.Dir(path), mediaServerName)
+		_, err := os.Stat(path)
+		return path, err
+	}
+	return buildCommand(mediaServerName)
+})
+
+// buildCommand builds and watches a program of the directory cmd. Test binaries take turns, so that only the first one links it.
+func buildCommand(name string) (string, error) {
+	root, err := runGo(".", "list", "-m", "-f", "{{.Dir}}", serverModule)
+	if err != nil {
+		return "", err
+	}
+	dir := filepath.Join(root, "cmd", name)
+	if err := watch(dir, "."); err != nil {
+		return "", err
+	}
+	lock, err := syscall.Open(dir, syscall.O_RDONLY|syscall.O_CLOEXEC, 0) // with os.Open, go test would watch all files in it
+	if err != nil {
+		return "", err
+	}
+	defer func() { _ = syscall.Close(lock) }()
+	if err := syscall.Flock(lock, syscall.LOCK_EX); err != nil {
+		return "", fmt.Errorf("lock %s: %w", dir, err)
+	}
+	return build(dir, ".")
+}
+
+// linkTogether puts two programs of the build cache into one directory, and returns the new path of the first. It uses hard
+// links, because the server follows symbolic ones. So the directory is in the cache too. It is deleted after a day.
+func linkTogether(first, second string) (string, error) {
+	parent := filepath.Join(first, "../../../rookery-tests") // first is CACHE/PREFIX/HASH/NAME
+	if err := os.MkdirAll(parent, 0o755); err != nil {
+		return "", err
+	}
+	earlier, _ := os.ReadDir(parent)
+	for _, entry := range earlier {
+		if info, err := entry.Info(); err == nil && time.Since(info.ModTime()) > 24*time.Hour {
+			_ = os.RemoveAll(filepath.Join(parent, entry.Name())) // another test binary may be faster
+		}
+	}
+	dir, err := os.MkdirTemp(parent, "")
+	if err != nil {
+		return "", err
+	}
+	linked := func(path string) string { return filepath.Join(dir, filepath.Base(path)) }
+	return linked(first), errors.Join(os.Link(first, linked(first)), os.Link(second, linked(second)))
+}
 
 // Tool returns the path of a tool that go.mod names. Unlike go tool, it honors GOFLAGS, and so shares the build cache.
 func Tool(t testing.TB, importPath string) string {
 	t.Helper()
-	path, err := build(importPath)
+	path, err := build(".", importPath)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,10 +121,10 @@ func Tool(t testing.TB, importPath string) string {
 }
 
 // build relies on go run, which keeps a program in the build cache, but uses that copy only from the second call on.
-func build(importPath string) (string, error) {
-	path, err := runGo("run", "-exec=echo", importPath)
+func build(dir, importPath string) (string, error) {
+	path, err := runGo(dir, "run", "-exec=echo", importPath)
 	if _, missing := os.Stat(path); err == nil && missing != nil {
-		return runGo("run", "-exec=echo", importPath)
+		return runGo(dir, "run", "-exec=echo", importPath)
 	}
 	return path, err
 }
@@ -60,7 +133,7 @@ func build(importPath string) (string, error) {
 // or to anything that they import. A test that starts the go command needs it.
 func Watch(t testing.TB, pattern string) {
 	t.Helper()
-	if err := watch(pattern); err != nil {
+	if err := watch(".", pattern); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
@@ -70,7 +143,7 @@ func Watch(t testing.TB, pattern string) {
 	})
 }
 
-// CheckWatched returns an error if a source has changed since Server or Watch saw it. Call it after m.Run: go test looks at the
+// CheckWatched returns an error if a source has changed since this package saw it. Call it after m.Run: go test looks at the
 // files only then, and would store the result of the old code under the key of the new.
 func CheckWatched() (err error) {
 	watched.Range(func(path, modified any) bool {
@@ -85,16 +158,16 @@ func CheckWatched() (err error) {
 // watched has the time of modification of each source file, by its path.
 var watched sync.Map
 
-// sourcesFormat makes go list print the files of this module's packages. The first is go.mod, which stands for all other modules.
-const sourcesFormat = `{{if and .Module .Module.Main}}{{.Module.GoMod}}
+// sourcesFormat makes go list print the files of our own packages. The first is go.mod, which stands for all other modules.
+const sourcesFormat = `{{if and .Module (or .Module.Main (eq .Module.Path "` + serverModule + `"))}}{{.Module.GoMod}}
 {{range .GoFiles}}{{$.Dir}}/{{.}}
 {{end}}{{range .IgnoredGoFiles}}{{$.Dir}}/{{.}}
 {{end}}{{range .EmbedFiles}}{{$.Dir}}/{{.}}
 {{end}}{{end}}`
 
 // watch relies on go test, which puts the size and time of every file that a test stats into its cache key.
-func watch(pattern string) error {
-	sources, err := runGo("list", "-deps", "-f", sourcesFormat, pattern)
+func watch(workDir, pattern string) error {
+	sources, err := runGo(workDir, "list", "-deps", "-f", sourcesFormat, pattern)
 	if err != nil {
 		return err
 	}
@@ -118,7 +191,7 @@ func watch(pattern string) error {
 }
 
 // runGo runs the go command with the tags and the race detector of this test binary, and returns its output.
-func runGo(args ...string) (string, error) {
+func runGo(dir string, args ...string) (string, error) {
 	args = slices.Insert(args, 1, "-buildvcs=false") // git refuses a clone that belongs to another user
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, setting := range info.Settings {
@@ -129,6 +202,7 @@ func runGo(args ...string) (string, error) {
 	}
 	var problems strings.Builder
 	cmd := exec.CommandContext(context.Background(), "go", args...)
+	cmd.Dir = dir
 	cmd.Stderr = &problems
 	out, err := cmd.Output()
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// TestCacheSeesTheServer runs go test in a module whose test starts a small program in the place of the server.
+// TestCacheSeesTheServer runs go test in a module whose test starts small programs in the place of both servers.
 func TestCacheSeesTheServer(t *testing.T) {
 	module, modified := t.TempDir(), time.Now().Add(-time.Hour) // go test doesn't trust files that have just changed
 	write := func(name, text string) {
@@ -27,21 +27,30 @@ func TestCacheSeesTheServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	write("go.mod", "module "+strings.TrimSuffix(serverPackage, "/cmd/rookery")+"\ngo 1.26")
+	write("go.mod", "module "+serverModule+"\ngo 1.27")
 	write("testenv/server.go", string(source))
 	write("testenv/server_test.go", `package testenv
 		import ("os/exec"; "testing")
-		func Test(t *testing.T) { out, err := exec.Command(Server(t)).CombinedOutput(); t.Log("it says", string(out), err) }`)
+		func Test(t *testing.T) {
+			out, err := exec.Command("sh", "-c", "$0 && $0-media", Server(t)).CombinedOutput()
+			t.Log("it says", string(out), err)
+		}`)
+	write("cmd/rookery-media/go.mod", "module "+serverModule+"/cmd/rookery-media\ngo 1.27\nrequire "+serverModule+" v0.0.0\n"+
+		"replace "+serverModule+" => ../..")
+	write("cmd/rookery-media/main.go", `package main; import _ "`+serverModule+`/relay"; func main() { print(" calls") }`)
+	write("relay/relay.go", "package relay")
 	write("cmd/rookery/main.go", `package main
 		import "github.com/rookery-chat/rookery/web"
 		func main() { text, _ := web.Files.ReadFile("dist/a/page"); print(string(text)) }`)
 	write("web/web.go", "package web\nimport \"embed\"\n//go:embed dist\nvar Files embed.FS")
 
 	for _, step := range []struct{ file, text, want string }{
-		{"web/dist/a/page", "one", "it says one"},
+		{"web/dist/a/page", "one", "it says one calls"},
 		{"other/other.go", "package other", "(cached)"},
 		{"web/dist/a/page", "two", "it says two"},
 		{"web/more.go", `package web; func init() { print("new ") }`, "it says new two"},
+		{"relay/relay.go", `package relay; func init() { print(" relayed") }`, "it says new two relayed calls"},
+		{"cmd/rookery-media/main.go", `package main; func main() { print(" video") }`, "it says new two video"},
 	} {
 		write(step.file, step.text)
 		test := exec.Command("go", "test", "-v", "-vet=off", "./testenv")

@@ -16,9 +16,15 @@ func TestNoticesAreCurrent(t *testing.T) {
 	testenv.File(t, "httpapi/web/client/node_modules")
 	const root = "../../.."
 	_, _ = os.Stat(root + "/go.mod") // so that go test does not reuse the result for other modules
+	_, _ = os.Stat(root + "/cmd/rookery-media/go.mod")
 	want, err := generate(root)
 	if err != nil {
 		t.Fatal(err)
+	}
+	for _, name := range []string{"livekit/livekit-server@", "livekit/webrtc-pion/v4@", "pion/webrtc/v4@"} {
+		if !strings.Contains(want, "\ngithub.com/"+name) {
+			t.Errorf("the notices lack %s", name)
+		}
 	}
 	if string(license.Notices) != want {
 		t.Errorf("%s is out of date: run make notices", outputFile)
@@ -36,11 +42,12 @@ func TestEqualTextsAreFolded(t *testing.T) {
 func TestModuleNeedsLicense(t *testing.T) {
 	t.Parallel()
 	root := writeFiles(t, map[string]string{
-		"go.mod":              "module server\ngo 1.26\nrequire example.com/library v1.0.0\nreplace example.com/library => ./library",
-		"cmd/rookery/main.go": `package main; import _ "example.com/library"`,
-		"library/go.mod":      "module example.com/library",
-		"library/license.go":  "package library",
-		"library/NOTICE":      "A notice is not a license.",
+		"go.mod":                    "module server\ngo 1.27\nrequire example.com/library v1.0.0\nreplace example.com/library => ./library",
+		"cmd/rookery/main.go":       "package main",
+		"cmd/rookery-media/main.go": `package main; import _ "example.com/library"`,
+		"library/go.mod":            "module example.com/library",
+		"library/license.go":        "package library",
+		"library/NOTICE":            "A notice is not a license.",
 	})
 	if _, err := moduleNotices(root); err == nil || !strings.Contains(err.Error(), "example.com/library@v1.0.0 has no license") {
 		t.Errorf("got %v", err)

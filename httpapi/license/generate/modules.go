@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 )
@@ -17,6 +18,13 @@ var platforms = [][]string{
 	{"GOOS=linux", "GOARCH=arm64", "CGO_ENABLED=0"},
 	{"GOOS=darwin", "GOARCH=arm64", "CGO_ENABLED=1"},
 }
+
+// programs are the folders of the server and of its media server, which is a module of its own.
+var programs = []string{"cmd/rookery", "cmd/rookery-media"}
+
+// moduleFormat makes go list print a package's module, or the published fork that replaces it. It leaves out Rookery's own modules.
+const moduleFormat = `{{with .Module}}{{if not (or .Main (eq .Path "github.com/rookery-chat/rookery"))}}` +
+	"{{with or (and .Replace .Replace.Version .Replace) .}}{{.Path}}@{{.Version}}{{end}}\t{{.Dir}}\t{{$.Dir}}{{end}}{{end}}"
 
 // module is a Go module that the server links.
 type module struct {
@@ -46,27 +54,33 @@ func moduleNotices(root string) ([]notice, error) {
 	return notices, nil
 }
 
-// linkedModules returns the modules that the server links on any of the platforms, by PATH@VERSION.
+// linkedModules returns the modules that the programs link on any of the platforms, by PATH@VERSION.
 func linkedModules(root string) (map[string]module, error) {
-	const format = "{{with .Module}}{{if not .Main}}{{.Path}}@{{.Version}}\t{{.Dir}}\t{{$.Dir}}{{end}}{{end}}"
 	modules := map[string]module{}
-	for _, platform := range platforms {
-		list := exec.CommandContext(context.Background(), "go", "list", "-tags=", "-buildvcs=false", "-deps", "-f", format, "./cmd/rookery")
-		list.Dir, list.Env, list.Stderr = root, append(os.Environ(), platform...), os.Stderr
-		out, err := list.Output()
-		if err != nil {
-			return nil, fmt.Errorf("list the packages for %s: %w", platform, err)
-		}
-		for line := range strings.Lines(string(out)) {
-			fields := strings.Split(strings.TrimSpace(line), "\t")
-			name, dir, packageDir := fields[0], fields[1], fields[2]
-			if _, ok := modules[name]; !ok {
-				modules[name] = module{dir, map[string]bool{".": true}}
+	for _, program := range programs {
+		for _, platform := range platforms {
+			list := exec.CommandContext(context.Background(), "go", "list", "-tags=", "-buildvcs=false", "-deps", "-f", moduleFormat)
+			list.Dir, list.Env, list.Stderr = filepath.Join(root, program), append(os.Environ(), platform...), os.Stderr
+			out, err := list.Output()
+			if err != nil {
+				return nil, fmt.Errorf("list the packages of %s for %s: %w", program, platform, err)
 			}
-			for folder := path.Join(".", strings.TrimPrefix(packageDir, dir)); folder != "."; folder = path.Dir(folder) {
-				modules[name].folders[folder] = true
-			}
+			addPackages(modules, string(out))
 		}
 	}
 	return modules, nil
+}
+
+// addPackages adds the packages of a list in moduleFormat to their modules.
+func addPackages(modules map[string]module, list string) {
+	for line := range strings.Lines(list) {
+		fields := strings.Split(strings.TrimSpace(line), "\t")
+		name, dir, packageDir := fields[0], fields[1], fields[2]
+		if _, ok := modules[name]; !ok {
+			modules[name] = module{dir, map[string]bool{".": true}}
+		}
+		for folder := path.Join(".", strings.TrimPrefix(packageDir, dir)); folder != "."; folder = path.Dir(folder) {
+			modules[name].folders[folder] = true
+		}
+	}
 }

@@ -1,15 +1,14 @@
 package otp
 
 import (
-	"crypto/hmac"
 	"crypto/rand"
-	"crypto/sha1" //nolint:gosec // many apps support no other hash, and HMAC doesn't need collision resistance
 	"encoding/base32"
-	"encoding/binary"
 	"fmt"
 	"net/url"
 	"strings"
 	"time"
+
+	"github.com/pquerna/otp/hotp"
 )
 
 const (
@@ -49,18 +48,15 @@ func Step(t time.Time) int64 { return t.Unix() / stepSeconds }
 
 // Code returns the six digits that an app shows during a step.
 func (s Secret) Code(step int64) string {
-	mac := hmac.New(sha1.New, s)
-	mac.Write(binary.BigEndian.AppendUint64(nil, uint64(step)))
-	sum := mac.Sum(nil)
-	offset := sum[len(sum)-1] & 0xf // "dynamic truncation", RFC 4226
-	return fmt.Sprintf("%06d", binary.BigEndian.Uint32(sum[offset:])&0x7fffffff%1_000_000)
+	code, _ := hotp.GenerateCode(s.Base32(), uint64(step)) // fails only for invalid base32
+	return code
 }
 
 // Match returns the step of a typed code. It accepts the current step and its two neighbors, if they come after lastUsed.
 func (s Secret) Match(typed string, now time.Time, lastUsed int64) (step int64, ok bool) {
-	code := []byte(normalize(typed))
+	code := normalize(typed)
 	for step = Step(now) + 1; step >= Step(now)-1 && step > lastUsed; step-- {
-		if hmac.Equal(code, []byte(s.Code(step))) {
+		if hotp.Validate(code, uint64(step), s.Base32()) {
 			return step, true
 		}
 	}

@@ -47,7 +47,7 @@ func (v *Verifier) BeginRegistration(ctx context.Context, caller protocol.Caller
 		return nil, err
 	}
 	a.name = username
-	options, session, err := v.relyingParty("").BeginRegistration(a, webauthn.WithExclusions(a.credentials.CredentialDescriptors()))
+	options, session, err := v.relyingParty("").BeginRegistration(a) // excludes the passkeys that the user has
 	if err != nil {
 		return nil, fmt.Errorf("create challenge for a new passkey: %w", err)
 	}
@@ -59,7 +59,7 @@ func (v *Verifier) FinishRegistration(ctx context.Context, caller protocol.Calle
 	if len(answer) > maxAnswer {
 		return c, protocol.ErrTooLarge
 	}
-	parsed, err := spec.ParseCredentialCreationResponseBytes(answer)
+	parsed, err := spec.ParseCredentialCreationResponseBytes(answer, answerPolicy)
 	if err != nil {
 		return c, v.refuse(err)
 	}
@@ -68,7 +68,7 @@ func (v *Verifier) FinishRegistration(ctx context.Context, caller protocol.Calle
 	if err != nil {
 		return c, err
 	}
-	credential, err := v.relyingParty(client.Origin).CreateCredential(&account{id: caller.UserID}, session, parsed)
+	credential, err := v.relyingParty(client.Origin).CreateCredentialContext(ctx, &account{id: caller.UserID}, session, parsed)
 	if err != nil {
 		return c, v.refuse(err)
 	}
@@ -100,7 +100,7 @@ func (v *Verifier) Verify(ctx context.Context, c Ceremony, answer []byte) (user 
 	if len(answer) > maxAnswer {
 		return user, protocol.ErrTooLarge
 	}
-	parsed, err := spec.ParseCredentialRequestResponseBytes(answer)
+	parsed, err := spec.ParseCredentialRequestResponseBytes(answer, answerPolicy)
 	if err != nil {
 		return user, v.refuse(err)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 	"net/url"
+	"strings"
 	"time"
 
 	spec "github.com/go-webauthn/webauthn/protocol"
@@ -22,6 +23,9 @@ const (
 	maxAnswer = 32 << 10
 )
 
+// answerPolicy accepts unsorted CBOR maps, which some authenticators send.
+var answerPolicy = spec.WithResponsePolicy(spec.ResponsePolicy{MaxAuthenticationSize: maxAnswer, AllowNonCanonicalKeyOrder: true})
+
 // Verifier issues challenges and verifies their answers. All fields except PublicURL are required.
 type Verifier struct {
 	PublicURL string
@@ -33,9 +37,12 @@ type Verifier struct {
 // Domain returns the host name that passkeys belong to.
 func (v *Verifier) Domain() string { return DomainOf(v.PublicURL) }
 
-// DomainOf returns the domain name in a server's public URL, or localhost if it has none.
+// DomainOf returns the domain name in a server's public URL, or localhost if it has none that browsers offer passkeys for.
 func DomainOf(publicURL string) string {
-	if host := hostOf(publicURL); host != "" && spec.ValidateRPID(host) == nil {
+	host := hostOf(publicURL)
+	isSecure := strings.HasPrefix(publicURL, "https:") || strings.HasSuffix(host, "."+localhost)
+	// The library accepts a name without a dot, but the stored passkeys of such a server belong to localhost.
+	if isSecure && strings.Contains(host, ".") && spec.ValidateRPID(host) == nil {
 		return host
 	}
 	return localhost

@@ -85,18 +85,26 @@ func TestAppLogin(t *testing.T) {
 	oskar.See("com.example.perch")
 	oskar.Screenshot("app-login")
 	// The browser has no such app, so the test takes the address from it.
-	webtest.Eval[bool](oskar, `navigation.addEventListener("navigate", (event) => {
+	const catchApp = `navigation.addEventListener("navigate", (event) => {
 		if (event.destination.sameDocument) return;
 		window.opened = event.destination.url;
 		event.preventDefault();
-	}), true`)
+	}), true`
+	webtest.Eval[bool](oskar, catchApp)
 	oskar.Click("Log in to app")
 	fillAndSubmit(oskar, "Your password", webtest.Password)
 	oskar.See("You can close this window.")
 	oskar.Screenshot("app-login-done")
 	oskar.Until(`/^com\.example\.perch:\/callback\?code=[\w-]{43}&state=kept&iss=[^&]+$/.test(window.opened)`)
 
-	bea.Open(fmt.Sprintf("/#/desktop-login?port=%d&state=kept&code_challenge=%s", app.Listener.Addr().(*net.TCPAddr).Port, app.challenge))
+	oskar.Open("/")
+	oskar.Open("/#/desktop-login?return=android&state=kept&challenge=" + app.challenge)
+	webtest.Eval[bool](oskar, catchApp)
+	oskar.Click("Log in to app")
+	oskar.See("You can close this window.")
+	oskar.Until(`/^intent:\/\/sign-in\?code=[\w-]{43}&state=kept&.*;package=app\.semaphorechat\.android;end$/.test(window.opened)`)
+
+	bea.Open(fmt.Sprintf("/#/desktop-login?port=%d&state=kept&challenge=%s", app.Listener.Addr().(*net.TCPAddr).Port, app.challenge))
 	bea.See("Log in to “Semaphore Chat”?")
 	bea.Screenshot("app-login-semaphore")
 	bea.Click("Log in to app")

@@ -184,6 +184,7 @@ async function request<T>(method: string, path: string, accessToken?: string, bo
 function pathOf({ type, communityId, channelId, directMessageGroupId, messageId, eventId }: Push["data"]): string {
   if (type === "REPORT") return communityId ? `/c/${communityId}/settings/reports` : "/instance/reports";
   if (type === "APPLICATION" && communityId) return `/c/${communityId}`;
+  if (type === "FRIEND_REQUEST") return "/friends";
   if (eventId) return `/c/${communityId}/events/${eventId}`;
   const message = messageId ? `/${messageId}` : "";
   if (communityId && channelId) return `/c/${communityId}/${channelId}${message}`;

@@ -1,7 +1,6 @@
 package linker
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"io/fs"
@@ -11,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // sourceLanguage defines the keys and placeholders, and has the texts that a translation lacks.
@@ -51,7 +52,8 @@ func readJSON(folders fs.FS, name string, into any) error {
 	if err != nil {
 		return err
 	}
-	if err := json.Unmarshal(bytes.TrimPrefix(content, []byte("\ufeff")), into); err != nil {
+	content, _, _ = transform.Bytes(unicode.BOMOverride(transform.Nop), content)
+	if err := json.Unmarshal(content, into); err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	return nil

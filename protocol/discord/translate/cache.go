@@ -5,27 +5,23 @@ import (
 	"sync"
 	"time"
 
-	"github.com/hashicorp/golang-lru/v2/simplelru"
+	"github.com/rookery-chat/rookery/protocol/expiring"
 )
 
 // cache is a bounded map whose entries expire. A nil *cache stores nothing.
 type cache[K comparable, V any] struct {
-	lifetime time.Duration
-
 	mu            sync.Mutex
-	entries       *simplelru.LRU[K, cached[V]]
+	entries       expiring.Cache[K, cached[V]]
 	invalidations uint64 // so far; a value that was being read during one may be stale
 }
 
 type cached[V any] struct {
-	value   V
-	exists  bool // false: the key is known to have no value
-	expires time.Time
+	value  V
+	exists bool // false: the key is known to have no value
 }
 
-func newCache[K comparable, V any](size int, lifetime time.Duration) *cache[K, V] {
-	entries, _ := simplelru.NewLRU[K, cached[V]](size, nil /* onEvict */) // fails only if the size is not positive
-	return &cache[K, V]{lifetime: lifetime, entries: entries}
+func newCache[K comparable, V any](size uint64, lifetime time.Duration) *cache[K, V] {
+	return &cache[K, V]{entries: expiring.New[K, cached[V]](size, lifetime)}
 }
 
 // detailsOf returns c if the view may use the caches of things that change, and otherwise nil.
@@ -58,13 +54,14 @@ func (c *cache[K, V]) lookUp(keys []K) (values map[K]V, missing []K, invalidatio
 		defer c.mu.Unlock()
 		invalidations = c.invalidations
 	}
-	values, isMissing, now := make(map[K]V, len(keys)), map[K]bool{}, time.Now()
+	values, isMissing := make(map[K]V, len(keys)), map[K]bool{}
 	for _, key := range keys {
 		var e cached[V]
+		var isValid bool
 		if c != nil {
-			e, _ = c.entries.Get(key)
+			e, isValid = c.entries.Get(key)
 		}
-		switch isValid := now.Before(e.expires); {
+		switch {
 		case isValid && e.exists:
 			values[key] = e.value
 		case !isValid && !isMissing[key]:
@@ -84,10 +81,9 @@ func (c *cache[K, V]) store(keys []K, found map[K]V, invalidations uint64) {
 	if c.invalidations != invalidations {
 		return
 	}
-	expires := time.Now().Add(c.lifetime)
 	for _, key := range keys {
 		value, exists := found[key]
-		c.entries.Add(key, cached[V]{value, exists, expires})
+		c.entries.Add(key, cached[V]{value, exists})
 	}
 }
 
@@ -103,9 +99,5 @@ func (c *cache[K, V]) forgetIf(matches func(K, V) bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.invalidations++
-	for _, key := range c.entries.Keys() {
-		if e, _ := c.entries.Peek(key); matches(key, e.value) {
-			c.entries.Remove(key)
-		}
-	}
+	c.entries.RemoveIf(func(key K, e cached[V]) bool { return matches(key, e.value) })
 }

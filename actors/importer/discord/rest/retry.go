@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/protocol/retry"
 )
 
 const (
@@ -49,11 +50,12 @@ type host struct {
 func (h *host) retry(ctx context.Context, attempt func() error) error {
 	began, failures := time.Now(), 0
 	deadline := began.Add(h.Window)
-	for pause := h.FirstPause; ; pause = min(2*pause, longestPause) {
+	pauses := retry.Schedule{First: h.FirstPause, Longest: longestPause}.Pauses()
+	for {
 		err := attempt()
 		_, isRefused := errors.AsType[*Refusal](err)
 		limited, isLimited := errors.AsType[rateLimit](err)
-		wait := max(pause, time.Duration(limited))
+		wait := max(pauses.NextBackOff(), time.Duration(limited))
 		switch {
 		case err == nil:
 			h.endOutage()

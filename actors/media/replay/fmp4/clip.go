@@ -8,6 +8,7 @@ import (
 	"math"
 	"slices"
 	"sort"
+	"sync/atomic"
 	"time"
 
 	"github.com/bluenviron/mediacommon/v2/pkg/codecs/h264"
@@ -39,7 +40,8 @@ type Clip struct {
 	Start    int64 // in the recording, in 1/90000 s
 
 	sources []ClipSource
-	parts   []clipPart // in the order of the file
+	users   *atomic.Int32 // the open clips that share the sources
+	parts   []clipPart    // in the order of the file
 }
 
 // clipPart is a range of bytes of a clip: its header, the parameter sets before a key frame, or samples from a segment.
@@ -91,8 +93,25 @@ func NewClip(sources []ClipSource, from, to int64) (*Clip, error) {
 	if audio := newAudioTrack(sources, from, to); audio != nil {
 		tracks = append(tracks, audio)
 	}
-	c := &Clip{Start: from, Duration: time.Duration(to-from) * time.Second / VideoRate, sources: sources}
+	c := &Clip{Start: from, Duration: time.Duration(to-from) * time.Second / VideoRate, sources: sources, users: new(atomic.Int32)}
+	c.users.Add(1)
 	return c, c.layOut(tracks, uint32(to-from))
+}
+
+// Cut returns a part of an open clip. from and to count from its start, and are limited to its length. The part shares the
+// segments, which stay open until both clips are closed.
+func (c *Clip) Cut(from, to time.Duration) (*Clip, error) {
+	position := func(d time.Duration) int64 { return c.Start + int64(min(max(d, 0), c.Duration)*VideoRate/time.Second) }
+	if position(from) >= position(to) {
+		return nil, ErrRange
+	}
+	part, err := NewClip(c.sources, position(from), position(to))
+	if err != nil {
+		return nil, err
+	}
+	part.users = c.users
+	part.users.Add(1)
+	return part, nil
 }
 
 // appendSamples appends the samples of a segment to list. It adjusts each sample's duration to end where the next one starts.
@@ -284,8 +303,12 @@ func (c *Clip) ReadAt(b []byte, offset int64) (n int, err error) {
 	return n, io.EOF
 }
 
-// Close closes the segments.
-func (c *Clip) Close() { CloseSources(c.sources) }
+// Close closes the segments, unless another clip shares them. Call it only once.
+func (c *Clip) Close() {
+	if c.users.Add(-1) == 0 {
+		CloseSources(c.sources)
+	}
+}
 
 // CloseSources closes segments that belong to no clip.
 func CloseSources(sources []ClipSource) {

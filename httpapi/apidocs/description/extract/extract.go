@@ -150,7 +150,8 @@ func definitionOf(spec *ast.ValueSpec, info *types.Info) (d definition, isDefini
 	ast.Inspect(spec, func(node ast.Node) bool {
 		switch n := node.(type) {
 		case *ast.Ident:
-			if arguments := info.Instances[n].TypeArgs; strings.HasPrefix(n.Name, "Define") && arguments != nil {
+			isOurs := strings.HasPrefix(n.Name, "Define") && n.Name != "DefineSemaphoreEvent"
+			if arguments := info.Instances[n].TypeArgs; isOurs && arguments != nil {
 				d.content, isDefinition = types.Unalias(arguments.At(0)).(*types.Named)
 				if d.isEvent = n.Name == "DefineEvent"; !d.isEvent {
 					d.reply = arguments.At(arguments.Len() - 1)

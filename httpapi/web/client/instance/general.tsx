@@ -82,7 +82,7 @@ function SettingsForm({
     onSaved(saved);
     draft.reset();
     const { name, registrationMode, memberInvites, maxFileSizeBytes, messageRetentionDays } = saved;
-    instance.value = {
+    instance.value = instance.value && {
       ...instance.value,
       name,
       registrationMode,

@@ -12,6 +12,8 @@ export interface AppRequest {
 
 const maxName = 40;
 const maxParameter = 1024;
+/** The package of that app, and its scheme. */
+const semaphoreOnAndroid = "app.semaphorechat.android";
 
 /** Returns undefined for an invalid URL. */
 export function readAppRequest(url: string): AppRequest | undefined {
@@ -29,16 +31,17 @@ export function readAppRequest(url: string): AppRequest | undefined {
     : undefined;
 }
 
-/** Semaphore Chat doesn't document the parameters of its link, so the usual names all work. */
+/** Its desktop app listens on a port, and its Android app has a scheme. */
 function fromSemaphore(query: URLSearchParams) {
-  const get = (...names: string[]) => names.map((name) => query.get(name)).find(Boolean) ?? "";
-  const port = get("port");
   return new URLSearchParams({
     client_name: "Semaphore Chat",
-    redirect_uri: port ? `http://127.0.0.1:${Number(port)}/callback` : get("redirect_uri", "redirectUri"),
-    code_challenge: get("code_challenge", "codeChallenge", "challenge"),
+    redirect_uri:
+      query.get("return") === "android"
+        ? `${semaphoreOnAndroid}://sign-in`
+        : `http://127.0.0.1:${Number(query.get("port"))}/callback`,
+    code_challenge: query.get("challenge") ?? "",
     code_challenge_method: "S256",
-    state: get("state"),
+    state: query.get("state") ?? "",
   });
 }
 
@@ -63,9 +66,12 @@ function readRedirect(address: string) {
 
 export type Answer = { code: string } | { error: "access_denied" };
 
-export function callbackUrl({ redirectUri, state, issuer }: AppRequest, answer: Answer) {
+export function callbackUrl({ redirectUri, scheme, state, issuer }: AppRequest, answer: Answer) {
   const url = new URL(redirectUri);
   for (const [name, value] of Object.entries({ ...answer, state, iss: issuer }))
     if (value) url.searchParams.set(name, value);
-  return url.href;
+  // Any app can register a scheme, but Android gives an intent only to the package that it names.
+  return scheme === semaphoreOnAndroid
+    ? `intent://sign-in${url.search}#Intent;scheme=${scheme};package=${scheme};end`
+    : url.href;
 }

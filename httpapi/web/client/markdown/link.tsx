@@ -5,7 +5,7 @@ import { communityHere, communityOf } from "../state/community";
 import { groupOf, nameOfGroup } from "../state/group";
 import { resource } from "../state/loader";
 import { isRefusal } from "../state/resource";
-import { parse as parseRoute, pathOf } from "../state/route";
+import { ownAddress, parse as parseRoute, pathOf } from "../state/route";
 import { text } from "../text";
 import { read } from "../wire/connection";
 import * as css from "./markdown.module.css";
@@ -23,7 +23,7 @@ interface Props {
 /** A link to another page, or to a place in this client. */
 export function Link({ to, text = "", children }: Props) {
   if (!URL.canParse(to)) return children;
-  const address = new URL(to);
+  const address = ownAddress(new URL(to));
   if (!allowed.has(address.protocol)) return children;
   const path = pathInClient(address);
   if (path) {

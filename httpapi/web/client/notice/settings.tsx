@@ -52,6 +52,12 @@ export function NotificationSettings() {
           checked={settings.dmNotifications}
           onChange={(dmNotifications) => change({ dmNotifications })}
         />
+        <SwitchRow
+          label={text.notice.friendRequests}
+          hint={text.notice.friendRequestsHint}
+          checked={settings.friendRequestNotifications}
+          onChange={(friendRequestNotifications) => change({ friendRequestNotifications })}
+        />
       </Rows>
       <Heading>{text.notice.how}</Heading>
       <Rows>

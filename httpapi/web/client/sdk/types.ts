@@ -206,7 +206,7 @@ export interface Operations {
   "clip.ofUser": { in: ListUserClips; out: Clip[] };
   /** Sends a message that shows a clip of the caller. Not for bots. */
   "clip.share": { in: ShareClip; out: ClipShared };
-  /** Makes a clip of the caller public or private. Not for bots. */
+  /** Renames a clip of the caller, or makes it public or private. Not for bots. */
   "clip.update": { in: UpdateClip; out: Clip };
   /** Asks a bot for autocomplete choices for the option `focused` of a command. They arrive in interactionAnswered. The value of that option may be any text. Required options may be missing, and invalid values are left out. Needs the permission CREATE_MESSAGE. Not for bots. */
   "command.complete": { in: CompleteCommand; out: InteractionStarted };
@@ -266,6 +266,12 @@ export interface Operations {
   "component.use": { in: UseComponent; out: InteractionStarted };
   /** Returns live statistics of the server and its nodes, for the admin dashboard. Needs the permission READ_INSTANCE_SETTINGS. Not for bots. */
   "console.get": { in: Record<string, never>; out: Console };
+  /** Adds a word of up to 64 characters, without spaces, to the caller's dictionary. It succeeds if the word is there already. Not for bots. */
+  "dictionary.add": { in: AddWord; out: Dictionary };
+  /** Returns the words that the caller has added to the spelling checker. Not for bots. */
+  "dictionary.get": { in: Record<string, never>; out: Dictionary };
+  /** Removes a word from the caller's dictionary. It succeeds if the word is not there. Not for bots. */
+  "dictionary.remove": { in: RemoveWord; out: Dictionary };
   /** Returns the ID that a user, channel, message or the like has in the Discord API. The caller needs the permission to read the thing itself. A bot's application has the ID of its user. */
   "discordId.get": { in: GetDiscordID; out: DiscordID };
   /** Adds users to a group DM of the caller, and posts a message that says so. A group has at most 50 members. Needs the permission CREATE_MESSAGE. Not for bots. */
@@ -478,6 +484,8 @@ export interface Operations {
   "member.mine": { in: Record<string, never>; out: Membership[] };
   /** Returns the memberships of a user, who must be the caller. The reply is the same as that of `member.mine`. */
   "member.of": { in: ListMemberships; out: Membership[] };
+  /** Returns the first 1000 members of a community who are online, in the order of `member.roster`. Needs the permission READ_MEMBER. */
+  "member.online": { in: ListOnlineMembers; out: OnlineList };
   /** Makes the caller a member again, without an invite, after staff have lifted the kick or ban that removed them. Not for bots. */
   "member.rejoin": { in: Rejoin; out: Membership };
   /** Removes a member of a lower rank from a community. It causes userKicked. Callers may also remove themselves. Needs the permission DELETE_MEMBER. */
@@ -486,6 +494,8 @@ export interface Operations {
   "member.roster": { in: GetRoster; out: Roster };
   /** Searches a community's members by username, display name or nickname. It finds any part of a name, and all members for an empty text. Needs the permission READ_MEMBER. */
   "member.search": { in: SearchMembers; out: Membership[] };
+  /** Returns a page of the members who see a channel, with their roles, ordered by their user IDs. The caller must see it too. Needs the permission READ_MEMBER. */
+  "member.viewers": { in: ListViewers; out: MemberPage };
   /** Opens, moves or closes a window on a member list, which `memberWindow` keeps up to date. The reply is that of `member.list`, or with `offset` that of `member.roster`, or null when the window closes. A socket can have eight windows, one for each community. */
   "member.window": { in: Window; out: Membership[] | Roster | null };
   /** Returns the messages around a message of a channel. Needs the permission READ_MESSAGE. */
@@ -588,6 +598,8 @@ export interface Operations {
   "notification.list": { in: ListNotifications; out: NotificationPage };
   /** Returns the caller's notification level for a channel, or null if none is set. Needs the permission READ_MESSAGE. Not for bots. */
   "notification.override": { in: GetChannelOverride; out: ChannelOverride | null };
+  /** Returns the caller's notification levels for all channels that the caller can read. Not for bots. */
+  "notification.overrides": { in: Record<string, never>; out: ChannelOverride[] };
   /** Marks a notification as read. Not for bots. */
   "notification.read": { in: ReadNotification; out: Notification };
   /** Marks all of the caller's notifications as read. It returns how many were unread. Not for bots. */
@@ -672,7 +684,7 @@ export interface Operations {
   "preference.unmute": { in: UnmuteChannel; out: Preferences };
   /** Changes the caller's notification preferences for a community. Absent fields keep their value. Not for bots. */
   "preference.update": { in: UpdatePreferences; out: Preferences };
-  /** Returns the online users whose presence the caller may see. The reply includes the caller, who is online because this socket is open, unless invisible. */
+  /** Returns the online users whose presence the caller may see. Current clients of Semaphore Chat get their friends and the members of their DMs, and at most 1000 of each community. The reply includes the caller, who is online because this socket is open, unless invisible. */
   "presence.bulk": { in: Record<string, never>; out: Presences };
   /** Returns which members of a community are online. The caller needs the same permission as for `member.list`. */
   "presence.community": { in: GetCommunityPresence; out: CommunityPresence };
@@ -758,6 +770,8 @@ export interface Operations {
   "receipt.last": { in: GetLastRead; out: LastReadMessage };
   /** Marks a channel or DM as read up to a message. It changes nothing if the caller has already read further. Set exactly one of `channelId` and `directMessageGroupId`. Needs the permission READ_MESSAGE. */
   "receipt.mark": { in: MarkRead; out: Receipt };
+  /** `receipt.markCommunity` that returns the read positions that have moved. */
+  "receipt.markChannels": { in: MarkChannelsRead; out: ReadReceiptUpdated[] };
   /** Marks all channels that the caller may read in a community as read. */
   "receipt.markCommunity": { in: MarkCommunityRead; out: null };
   /** Marks a message and all later ones as unread for the caller. That lasts until the caller marks a message of the conversation as read or writes one. Other users see no change. Needs the permission READ_MESSAGE. */
@@ -774,10 +788,14 @@ export interface Operations {
   "reminder.read": { in: ReadReminder; out: null };
   /** Marks all reminders as read. Not for bots. */
   "reminder.readAll": { in: Record<string, never>; out: null };
-  /** Stores a part of the caller's recording as a clip. Either `durationMinutes` selects the end of the recording, or `startSeconds` and `endSeconds` select a range. A client previews the recording with an HLS playlist (`replay.playlist`); `startSeconds` and `endSeconds` are seconds from the start of the last playlist that it received. Not for bots. */
+  /** Stores a part of the caller's recording as a clip. Not for bots. */
   "replay.capture": { in: CaptureReplay; out: CapturedReplay };
+  /** Checks the request like `replay.capture`, and makes the clip in the background. It is meant for clients of Semaphore Chat: only they get the result, as the event replayClipReady or replayClipFailed, unless the server stops first. Not for bots. */
+  "replay.captureAsync": { in: CaptureReplay; out: CaptureJob };
   /** Returns whether the caller's screen share is being recorded, and how much is stored. Not for bots. */
   "replay.info": { in: Record<string, never>; out: ReplayInfo };
+  /** Takes a snapshot of the caller's recording, which replaces the previous one. It lasts for 30 minutes, or until the recording ends. Not for bots. */
+  "replay.snapshot": { in: Record<string, never>; out: Snapshot };
   /** Starts to record the caller's screen share, keeping only the last minutes. The video and audio tracks must belong to the caller. Needs the permission JOIN_CHANNEL. Not for bots. */
   "replay.start": { in: StartReplay; out: ReplaySession };
   /** Stops recording the caller's screen share. Not for bots. */
@@ -848,6 +866,8 @@ export interface Operations {
   "role.reset": { in: ResetRoles; out: CommunityRoles };
   /** Replaces the roles of a member. It neither gives nor takes the role Member. It changes nothing unless the caller could make each change with `role.assign` or `role.unassign`. Needs the permission UPDATE_MEMBER. */
   "role.setOfMember": { in: SetMemberRoles; out: null };
+  /** Returns the roles of a community that have a color or a heading, the highest first, with their members. It leaves out the default role Member. The reply has at most 2000 user IDs: the largest roles lack some, offline members first. Needs the permission READ_MEMBER. */
+  "role.styles": { in: ListRoleStyles; out: RoleStyleList };
   /** Returns the roles of a community, the highest first. Needs the permission READ_COMMUNITY. */
   "role.summaries": { in: ListRoleSummaries; out: RoleSummary[] };
   /** Gives the caller a self-assignable role. It succeeds if the caller has the role already. Needs the permission READ_COMMUNITY. */
@@ -1114,6 +1134,8 @@ export interface Operations {
   "voice.refresh": { in: RefreshVoice; out: VoiceNoted };
   /** Reports that the caller is in the call of a DM. Needs the permission READ_MESSAGE. */
   "voice.refreshGroup": { in: RefreshGroupVoice; out: GroupVoiceNoted };
+  /** `voice.disconnect` for the call of one channel. Needs the permission MOVE_PARTICIPANT. */
+  "voice.remove": { in: RemoveVoice; out: Success };
   /** Writes to the server's log why a client could not join a call. */
   "voice.reportFailure": { in: ReportJoinFailure; out: null };
   /** Invites a member of the audience to speak until they leave the call. It ends no timeout or mute. Needs the permission MUTE_PARTICIPANT. */
@@ -1511,6 +1533,10 @@ export interface AddReaction {
   messageId: string;
 }
 
+export interface AddWord {
+  word: string;
+}
+
 /** A user as administrators see them. */
 export interface AdminUser {
   /** a file ID */
@@ -1530,9 +1556,12 @@ export interface AdminUser {
   email: string | null;
   /** of the last 30, the newest first */
   formerUsernames?: string[];
+  hasPassword: boolean;
   id: string;
   /** null: the user has never connected */
   lastSeen: string | null;
+  /** to a provider of single sign-on */
+  linked: boolean;
   /** the author of imported messages, who has no account yet */
   placeholder?: boolean;
   /** the end of the trash's period for what the ban has cleaned up */
@@ -1622,9 +1651,27 @@ export interface AppealSanction {
 /** Contains the colors that a user has chosen for the client. */
 export interface Appearance {
   accentColor: string;
+  /** #rrggbb */
+  baseColor: string;
   createdAt: string;
+  /** another name for `baseColor` */
+  customBaseColor: string;
+  /** null: `baseColor` and `intensity` apply */
+  customDark: CustomLook | null;
+  /** another name for `intensity` */
+  customIntensity: string;
+  /** the same */
+  customLight: CustomLook | null;
+  /** null: `customDark` applies */
+  darkTheme: string | null;
   id: string;
   intensity: string;
+  /** null: `customLight` applies */
+  lightTheme: string | null;
+  /** clients load pictures from other sites; the built-in one never does */
+  loadRemoteContent: boolean;
+  /** the operating system chooses between dark and light */
+  matchSystem: boolean;
   themeMode: string;
   updatedAt: string;
   userId: string;
@@ -1775,6 +1822,15 @@ export interface Attachment {
   width: number | null;
 }
 
+/** The largest sizes of attachments, in bytes, by their media type. */
+export interface AttachmentCaps {
+  audioBytes: number;
+  /** all other types */
+  documentBytes: number;
+  imageBytes: number;
+  videoBytes: number;
+}
+
 /** The change of one field. For a list, `before` has the removed items and `after` the added ones, unless only their order has changed. */
 export interface AuditChange {
   /** absent: there is no value */
@@ -1815,7 +1871,7 @@ export interface AuditEntry {
   userId: string | null;
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "application.approve" | "application.configure" | "application.decline" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.loseOwner" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "guard.add" | "guard.choose" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.setTerms" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "moderation.warn" | "moderation.withdrawWarning" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "quarantine.add" | "quarantine.delete" | "quarantine.release" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "sticker.create" | "sticker.delete" | "sticker.update" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "trash.purge" | "trash.restore" | "user.approve" | "user.ban" | "user.banMany" | "user.delete" | "user.erase" | "user.purge" | "user.removeImage" | "user.restore" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "application.approve" | "application.configure" | "application.decline" | "automod.create" | "automod.delete" | "automod.update" | "backup.deleteAll" | "backup.download" | "backup.replaceKeys" | "backup.schedule" | "backup.start" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.purge" | "channel.restore" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.loseOwner" | "community.purge" | "community.remove" | "community.restore" | "community.setOwner" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.deleteSettings" | "email.saveSettings" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "guard.add" | "guard.choose" | "import.create" | "import.delete" | "import.discord" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.setTerms" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "moderation.warn" | "moderation.withdrawWarning" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "publication.delete" | "publication.set" | "quarantine.add" | "quarantine.delete" | "quarantine.release" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "scheduledEvent.create" | "scheduledEvent.delete" | "scheduledEvent.setOccurrence" | "scheduledEvent.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "sticker.create" | "sticker.delete" | "sticker.update" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "trash.configure" | "trash.purge" | "trash.restore" | "user.approve" | "user.ban" | "user.banMany" | "user.delete" | "user.erase" | "user.purge" | "user.removeImage" | "user.restore" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.remove" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 /** A page of an audit log, the newest entries first. */
 export interface AuditLog {
@@ -2181,7 +2237,7 @@ export interface CalendarFeed {
 export interface CallDeclined {
   dmGroupId: string;
   /** the call is in a group DM */
-  isGroup?: boolean;
+  isGroup: boolean;
   userId: string;
 }
 
@@ -2198,6 +2254,8 @@ export interface CallLeft {
 
 export interface CallStarted {
   dmGroupId: string;
+  /** in milliseconds since 1970; it tells the calls of a DM apart */
+  startedAt?: number;
   startedBy: string;
   starter: Starter;
 }
@@ -2215,6 +2273,13 @@ export interface CancelFriend {
   id: string;
 }
 
+/** The answer to a capture that runs in the background. */
+export interface CaptureJob {
+  /** the event with the result has the same, and may arrive before this answer */
+  jobId: string;
+}
+
+/** Stores a part of the caller's recording as a clip. Either `durationMinutes` selects the end of the recording, or `startSeconds` and `endSeconds` select a range. A client previews the recording with an HLS playlist (`replay.playlist`); `startSeconds` and `endSeconds` are seconds from the start of the last playlist that it received, or from the start of the snapshot `snapshotId`. */
 export interface CaptureReplay {
   /** The text of the message, which then notifies like any other. Without the field, the server describes the clip. */
   caption?: string | null;
@@ -2222,12 +2287,16 @@ export interface CaptureReplay {
   destination: "library" | "dm" | "channel";
   durationMinutes?: number | null;
   endSeconds?: number | null;
+  /** of the clip and its file */
+  name?: string | null;
+  /** the clip is cut from this snapshot */
+  snapshotId?: string | null;
   startSeconds?: number | null;
   targetChannelId?: string | null;
   targetDirectMessageGroupId?: string | null;
 }
 
-/** The answer to `replay.capture`. */
+/** The answer to CaptureReplay. */
 export interface CapturedReplay {
   clipId: string;
   /** without the prefix /api */
@@ -2411,7 +2480,7 @@ export interface ChannelPermissions {
   postingRoleNames: string[];
   react: boolean;
   /** the channel is private, or roles or overrides hide it from some members */
-  restricted?: boolean;
+  restricted: boolean;
   seeRemoved: boolean;
   share: boolean;
   speak: boolean;
@@ -2559,8 +2628,13 @@ export interface Clip {
   durationSeconds: number;
   fileId: string;
   filename: string;
+  hasThumbnail: boolean;
+  /** always false, because the server records no microphones */
+  hasVoices: boolean;
   id: string;
   isPublic: boolean;
+  /** null: it has none */
+  name: string | null;
   sizeBytes: number;
 }
 
@@ -2796,6 +2870,8 @@ export interface CommunityPreferences {
 
 /** The answer to `presence.community`. */
 export interface CommunityPresence {
+  /** those of `onlineUserIds` who are "idle" */
+  idleUserIds: string[];
   memberCount: number;
   onlineCount: number;
   onlineUserIds: string[];
@@ -3411,6 +3487,30 @@ export interface CustomEmoji {
   name: string;
 }
 
+/** A theme that a user has mixed. */
+export interface CustomLook {
+  /** #rrggbb */
+  accent: string;
+  /** #rrggbb */
+  base: string;
+  /** the client's name for the backgrounds, up to 32 lowercase letters, digits and hyphens */
+  shade: string;
+  /** how strongly `base` colors the backgrounds, from 1 to 6 */
+  tint: number;
+}
+
+/** A theme that a user has mixed. */
+export interface CustomLookInput {
+  /** #rrggbb */
+  accent: string;
+  /** #rrggbb */
+  base: string;
+  /** the client's name for the backgrounds, up to 32 lowercase letters, digits and hyphens */
+  shade: string;
+  /** how strongly `base` colors the backgrounds, from 1 to 6 */
+  tint: number;
+}
+
 export interface DeafenGroupVoice {
   dmGroupId: string;
   isDeafened: boolean;
@@ -3627,6 +3727,14 @@ export interface DesktopCode {
 export interface DesktopSignIn {
   ipAddress: string;
   signedInAt: string;
+}
+
+/** Has the words that a user has added to the spelling checker of their clients. Nobody else can read it. */
+export interface Dictionary {
+  /** the largest number of words */
+  limit: number;
+  /** sorted by code points */
+  words: string[];
 }
 
 export interface DirectClosed {
@@ -4098,6 +4206,8 @@ export interface File {
   /** the user whose avatar or banner it is */
   fileUserId: string | null;
   filename: string;
+  /** a video gets one some time after its upload */
+  hasThumbnail: boolean;
   id: string;
   /** The server couldn't parse all of this TIFF or raw photo, so it may still have a GPS position. Ask the user before you send it. */
   mayHaveLocation?: boolean;
@@ -5486,6 +5596,10 @@ export interface ListNotifications {
   unreadOnly?: string;
 }
 
+export interface ListOnlineMembers {
+  communityId: string;
+}
+
 export interface ListOutsiders {
   id: string;
   /** up to 100, separated by commas */
@@ -5566,6 +5680,10 @@ export interface ListReports {
   status?: "open" | "resolved" | "dismissed" | null;
   /** the accused */
   userId?: string | null;
+}
+
+export interface ListRoleStyles {
+  communityId: string;
 }
 
 export interface ListRoleSummaries {
@@ -5685,6 +5803,13 @@ export interface ListUsers {
   limit: number;
 }
 
+export interface ListViewers {
+  channelId: string;
+  /** of the last page */
+  continuationToken?: string | null;
+  limit?: number;
+}
+
 export interface ListVoice {
   channelId: string;
 }
@@ -5779,6 +5904,10 @@ export interface MakeMemberClaimLink {
 
 export interface MakeResetLink {
   id: string;
+}
+
+export interface MarkChannelsRead {
+  communityId: string;
 }
 
 export interface MarkCommunityRead {
@@ -5881,6 +6010,13 @@ export interface MemberNote {
   createdAt: string;
   id: string;
   text: string;
+}
+
+/** The reply to `member.list` with a continuation token. */
+export interface MemberPage {
+  /** present if the page is full */
+  continuationToken?: string;
+  members: Membership[];
 }
 
 /** What the moderators of a community know about a user, who need not be a member. */
@@ -6461,6 +6597,8 @@ export interface NotificationSettings {
   dndTimezone?: string;
   /** all day, or from `dndStartTime` to `dndEndTime` if these are set */
   doNotDisturb: boolean;
+  /** the apps of Semaphore Chat alert on a friend request */
+  friendRequestNotifications: boolean;
   id: string;
   /** Says that the user has chosen the level "mentions". Without it, that level follows each community's default. */
   overridesCommunities?: boolean;
@@ -6506,12 +6644,29 @@ export interface OnboardingStatus {
   /** for `onboarding.setup`; absent when the server is set up */
   setupToken?: string;
   /** Means that this caller gets no `setupToken`, and needs the one in the link that the server prints. */
-  setupTokenRequired?: boolean;
+  setupTokenRequired: boolean;
 }
 
 export interface OnlineCount {
   communityId: string;
   online: number;
+}
+
+/** The reply to `member.online`. */
+export interface OnlineList {
+  members: OnlineMember[];
+  /** members who are online */
+  total: number;
+  /** more are online than the list may have */
+  truncated: boolean;
+}
+
+/** A member in an OnlineList. */
+export interface OnlineMember {
+  idle: boolean;
+  joinedAt: string;
+  user: PublicUser;
+  userId: string;
 }
 
 /** The value of an option of a command. */
@@ -6936,6 +7091,8 @@ export interface PresenceOf {
   /** absent unless the user is online and idle or "dnd" */
   availability?: "idle" | "dnd";
   isOnline: boolean;
+  /** "dnd" counts as online */
+  status: "online" | "idle" | "offline";
   userId: string;
 }
 
@@ -6949,6 +7106,8 @@ export interface PresenceWindow {
 export interface Presences {
   /** of those who are online and "idle" or "dnd" */
   availability?: Record<string, string>;
+  /** those who are online and "idle" */
+  idleUserIds: string[];
   presence: Record<string, boolean>;
 }
 
@@ -7050,20 +7209,27 @@ export interface PublicSSOProvider {
 export interface PublicSettings {
   /** as in InstanceSettings */
   allowsPublishing?: boolean;
+  /** which features the apps of Semaphore Chat may use */
+  apiLevel: number;
+  /** the same for the Android app of Semaphore Chat */
+  appBrowserLogin: boolean;
+  attachmentTypeCaps: AttachmentCaps;
   /** see `session.authorizeDesktop` */
-  desktopBrowserLogin?: boolean;
+  desktopBrowserLogin: boolean;
   /** the operator has configured a provider of GIFs */
-  gifSearchEnabled?: boolean;
+  gifSearchEnabled: boolean;
   /** the server has terms of use */
   hasTerms?: boolean;
   maxFileSizeBytes: number;
+  /** in code points */
+  maxMessageLength: number;
   /** as in InstanceSettings */
   memberInvites?: boolean;
   /** messages are deleted after this many days; absent: never */
   messageRetentionDays?: number;
   name: string;
   /** the server sends email */
-  passwordResetEnabled?: boolean;
+  passwordResetEnabled: boolean;
   registrationMode: "OPEN" | "INVITE_ONLY" | "CLOSED";
   ssoProviders?: PublicSSOProvider[];
   /** see `sso.require` */
@@ -7412,6 +7578,7 @@ export interface ReadPushedNotification {
   token: string;
 }
 
+/** For the other devices of the user who has read. */
 export interface ReadReceiptUpdated {
   channelId: string | null;
   directMessageGroupId: string | null;
@@ -7634,6 +7801,16 @@ export interface RemoveTimeout {
 
 export interface RemoveUserFactors {
   id: string;
+}
+
+export interface RemoveVoice {
+  channelId: string;
+  /** the ID of the user */
+  participantIdentity: string;
+}
+
+export interface RemoveWord {
+  word: string;
 }
 
 export interface RenameAlias {
@@ -8060,6 +8237,23 @@ export interface RoleMembersChanged {
   communityId: string;
   roleId: string;
   userIds: string[];
+}
+
+/** Says how the members of a role appear. */
+export interface RoleStyle {
+  /** #rrggbb */
+  color: string | null;
+  hoist: boolean;
+  id: string;
+  name: string;
+  /** lower is higher */
+  position: number;
+  userIds: string[];
+}
+
+/** The reply to `role.styles`. */
+export interface RoleStyleList {
+  roles: RoleStyle[];
 }
 
 /** A Role without its permissions. Clients need it to show names in color, to complete mentions, and to offer moderation only where the order of roles allows it. */
@@ -8890,6 +9084,14 @@ export interface SkippedApplication {
   reportId: string;
 }
 
+/** Describes a snapshot of a recording. */
+export interface Snapshot {
+  /** when its first frame was recorded */
+  bufferStartTime: string;
+  durationSeconds: number;
+  snapshotId: string;
+}
+
 /** An audio file on a community's soundboard. No operation plays it: a client downloads the file and publishes it to the call as an audio track with the name "soundboard" and the source UNKNOWN. */
 export interface Sound {
   communityId: string;
@@ -9202,8 +9404,8 @@ export interface StartReplay {
   channelId: string;
   /** ignored */
   participantIdentity?: string | null;
-  /** must be equal to `channelId` */
-  roomName: string;
+  /** if given, it must be equal to `channelId` */
+  roomName?: string | null;
   videoTrackId: string;
 }
 
@@ -9671,7 +9873,17 @@ export interface UnsubscribeThread {
 
 export interface UpdateAppearance {
   accentColor?: "teal" | "blue" | "indigo" | "purple" | "rose" | "red" | "orange" | "amber" | "lime" | "emerald" | "cyan" | "slate" | null;
+  /** Without `baseColor`, a change of `accentColor` also sets the base color. `customBaseColor` and `customIntensity` are other names for `baseColor` and `intensity`. */
+  baseColor?: string | null;
+  customBaseColor?: string | null;
+  customDark?: CustomLookInput | null;
+  customIntensity?: "minimal" | "balanced" | "vibrant" | null;
+  customLight?: CustomLookInput | null;
+  darkTheme?: string | null;
   intensity?: "minimal" | "balanced" | "vibrant" | null;
+  lightTheme?: string | null;
+  loadRemoteContent?: boolean | null;
+  matchSystem?: boolean | null;
   themeMode?: "dark" | "light" | null;
 }
 
@@ -9721,6 +9933,8 @@ export interface UpdateChannel {
 export interface UpdateClip {
   clipId: string;
   isPublic?: boolean | null;
+  /** empty removes it; the file keeps its name */
+  name?: string | null;
 }
 
 export interface UpdateCommunity {
@@ -9822,6 +10036,7 @@ export interface UpdateNotificationSettings {
   /** another name for `timeZone` */
   dndTimezone?: string | null;
   doNotDisturb?: boolean | null;
+  friendRequestNotifications?: boolean | null;
   /** Without `overridesCommunities`, changing `defaultChannelLevel` to "mentions" turns it on. Repeating the level doesn't. */
   overridesCommunities?: boolean | null;
   playSound?: boolean | null;
@@ -10056,6 +10271,8 @@ export interface UserFactors {
 
 export interface UserKicked {
   communityId: string;
+  /** the member has left, which only their own devices learn */
+  left?: boolean;
   /** Equals `userId` if the member left, or the account was deleted. Otherwise it is all zeros, except for readers of the moderation log. */
   moderatorId: string;
   /** only for the user and for readers of the moderation log */

@@ -1,7 +1,7 @@
 import { useEffect } from "preact/hooks";
 import { channelOf } from "../state/channel";
 import { nameOfGroup } from "../state/group";
-import { instance, phase } from "../state/me";
+import { instance } from "../state/me";
 import { route } from "../state/route";
 import { unreadInInbox } from "../state/saved";
 import { text } from "../text";
@@ -13,8 +13,7 @@ import { setAppBadge } from "../wire/secure";
  */
 export function useTitle() {
   const unread = unreadInInbox.value;
-  const serverName = phase.value !== "setup" && instance.value?.name; // until then, it has Semaphore Chat's default
-  const title = [placeName(), serverName].filter(Boolean).join(" · ");
+  const title = [placeName(), instance.value?.name].filter(Boolean).join(" · ");
   useEffect(() => {
     if (title) document.title = unread > 0 ? `(${unread}) ${title}` : title;
   }, [title, unread]);

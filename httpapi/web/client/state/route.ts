@@ -20,7 +20,28 @@ export type Route =
   | { at: "manage"; communityId: string; page: string; userId?: string }
   | { at: "page"; page: "inbox" | "saved" | "friends" | "clips" | "call" };
 
-export const route = signal<Route>(parse(location.pathname + location.hash));
+/** Our address of the conversation or message that a link of Semaphore Chat names. Other addresses stay as they are. */
+export function ownAddress(address: URL): URL {
+  const link = address.pathname + address.hash;
+  const found = /^\/#\/(?:community\/([\w-]+)(?:\/channel\/([\w-]+))?|direct-messages(?:\/([\w-]+))?)/.exec(link);
+  if (!found) return address;
+  const parameter = (name: string) => link.match(`[?&]${name}=([\\w-]+)`)?.[1];
+  const [, communityId, channelId = "", groupId = parameter("group")] = found;
+  const conversation = communityId ? `/c/${communityId}/${channelId}` : groupId && `/dm/${groupId}`;
+  const thread = parameter("thread");
+  const message = parameter("highlight") ?? thread;
+  const target = message ? (message === thread ? `?thread=${thread}` : `/${message}`) : "";
+  return new URL(conversation ? conversation + target : "/", address);
+}
+
+function readLocation() {
+  const given = new URL(location.href);
+  const address = ownAddress(given);
+  if (address !== given) history.replaceState(null, "", address);
+  return parse(location.pathname + location.hash);
+}
+
+export const route = signal<Route>(readLocation());
 
 /** The localStorage entry with the community that was open last. */
 const lastCommunityKey = "community";
@@ -199,10 +220,10 @@ addEventListener("popstate", () => {
   }
   if (isHandledByPanel()) return;
   isFromHistory = true;
-  route.value = parse(location.pathname + location.hash);
+  route.value = readLocation();
 });
 addEventListener("hashchange", () => {
-  route.value = parse(location.pathname + location.hash);
+  route.value = readLocation();
 });
 
 // Links within the client change the route instead of loading the page again.

@@ -31,17 +31,23 @@ function callbackFor(redirect_uri: string, answer: Answer = { code: "C" }) {
 test("the code and the state go to Semaphore Chat's port", () => {
   const want = "http://127.0.0.1:5000/callback?code=C";
   assert.equal(semaphoreCallback(`port=5000&challenge=${challenge}`), `${want}&${iss}`);
-  assert.equal(semaphoreCallback(`port=5000&codeChallenge=${challenge}&state=a%26b`), `${want}&state=a%26b&${iss}`);
-  assert.equal(
-    semaphoreCallback(`redirect_uri=http://127.0.0.1:5000/callback&code_challenge=${challenge}`),
-    `${want}&${iss}`,
-  );
+  assert.equal(semaphoreCallback(`port=5000&challenge=${challenge}&state=a%26b`), `${want}&state=a%26b&${iss}`);
+});
+
+test("the code goes to the package of Semaphore Chat's Android app, whatever the state says", () => {
+  const intent = "#Intent;scheme=app.semaphorechat.android;package=app.semaphorechat.android;end";
+  for (const state of ["S", "%23Intent%3Bpackage%3Dother.app%3Bend"])
+    assert.equal(
+      semaphoreCallback(`challenge=${challenge}&state=${state}&return=android`),
+      `intent://sign-in?code=C&state=${state}&${iss}${intent}`,
+    );
 });
 
 test("Semaphore Chat's link can't send the code anywhere else", () => {
   for (const target of [
     "",
     "port=80",
+    "return=com.example.perch",
     "port=70000",
     "port=5000@example.org",
     "redirect_uri=http://example.org:5000/callback",

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
 import "./browser";
-import { go, parse, pathOf } from "../state/route";
+import { go, ownAddress, parse, pathOf } from "../state/route";
 import { historyPaths } from "./browser";
 
 test("a path that was made for a page opens this page", () => {
@@ -16,6 +16,28 @@ test("a path that was made for a page opens this page", () => {
   assert.deepEqual(parse("/c/c1/x2?thread=m3"), parse("/c/c1/x2"));
   assert.deepEqual(parse("/#/join/CODE%20"), { at: "join", code: "CODE" });
   assert.deepEqual(parse("/join/CODE"), { at: "join", code: "CODE" });
+});
+
+test("links of Semaphore Chat lead to the same conversation, message or thread", () => {
+  for (const [theirs, ours] of [
+    ["/#/community/C", "/c/C/"],
+    ["/#/community/C/channel/X", "/c/C/X"],
+    ["/#/community/C/channel/X/search", "/c/C/X"],
+    ["/#/community/C/channel/X?highlight=M", "/c/C/X/M"],
+    ["/#/community/C/channel/X?highlight=T&thread=T", "/c/C/X?thread=T"],
+    ["/#/community/C/channel/X?thread=T", "/c/C/X?thread=T"],
+    ["/#/community/C/channel/X?highlight=M&thread=T", "/c/C/X/M"],
+    ["/#/community/C/settings/roles", "/c/C/"],
+    ["/#/direct-messages", "/"],
+    ["/#/direct-messages/G", "/dm/G"],
+    ["/#/direct-messages/G?highlight=M", "/dm/G/M"],
+    ["/#/direct-messages?group=G&highlight=T&thread=T", "/dm/G?thread=T"],
+    ["/#/direct-messages?group=../../api&highlight=//other.test", "/"],
+    ["/#/community/C/channel/X?highlight=../../../api/users", "/c/C/X"],
+    ["/#/join/CODE", "/#/join/CODE"],
+    ["/wiki#/community/C", "/wiki#/community/C"],
+  ])
+    assert.equal(ownAddress(new URL(`https://chat.test${theirs}`)).href, `https://chat.test${ours}`, theirs);
 });
 
 test("every path has a route", async () => {

@@ -319,6 +319,7 @@ export type Texts = {
         "mute": string;
         "move": string;
         "disconnect": string;
+        "remove": string;
         "setSpeaker": string;
       };
       "nickname": {
@@ -2621,6 +2622,11 @@ export type Texts = {
       "tables": string;
       "rows of unknown tables": string;
       "values of unknown columns": string;
+      "Semaphore version": string;
+      "colors and headings of roles": string;
+      "identity providers": string;
+      "linked accounts": string;
+      "dictionary words": string;
       "positions of roles": string;
       "newer permissions of roles": string;
       "channels in categories": string;
@@ -3243,6 +3249,8 @@ export type Texts = {
     "whatFor": string;
     "channels": string;
     "directMessages": string;
+    "friendRequests": string;
+    "friendRequestsHint": string;
     "how": string;
     "sound": string;
     "sounds": {
