@@ -25,6 +25,8 @@ var unrestored = []string{
 	"search_changed", "search_due", "search_segment", "search_shard",
 	// Inboxes are not reset
 	"notification", "notification_review", "notification_event", "staff_message",
+	// A scheduled job hands a report without a moderator to the server's admins, who keep it
+	"report.on_server",
 	// Derived, and incomplete in a scene
 	"app_user.name_parts", "app_user.folded_name", "message.search_text", "message.last_reply_at", "thread_listing",
 	// Given or added again
