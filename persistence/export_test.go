@@ -33,6 +33,12 @@ func NotifyIn(ctx context.Context, tx pgx.Tx, now protocol.Instant, who Attendan
 // SilenceTimeout is silenceTimeout.
 const SilenceTimeout = silenceTimeout
 
+// TCPUserTimeout is tcpUserTimeout.
+const TCPUserTimeout = tcpUserTimeout
+
+// LimitSilence is limitSilence.
+var LimitSilence = limitSilence
+
 // CheckCompatible is checkCompatible.
 var CheckCompatible = checkCompatible
 

@@ -27,6 +27,8 @@ const (
 	// skipUnresponsiveFor is how long the dialer skips a server that did not answer, if another server accepts connections.
 	skipUnresponsiveFor = 10 * time.Second
 
+	tcpUserTimeout = 18 // TCP_USER_TIMEOUT of Linux, which package syscall lacks
+
 	codeReadOnly = "25006" // the error code of Postgres for a write in a read-only transaction
 )
 
@@ -91,7 +93,6 @@ func (f *failover) connected(c *pgconn.PgConn) {
 // Linux also closes it if the server is too busy for that long to read more of a large batch. So a server at a loopback address,
 // which can't become unreachable, has no limit.
 func limitSilence(_, address string, c syscall.RawConn) error {
-	const tcpUserTimeout = 18 // TCP_USER_TIMEOUT of Linux, which package syscall lacks
 	peer, err := netip.ParseAddrPort(address)
 	isLocal := err != nil || peer.Addr().IsLoopback() // the address of a Unix socket is a path
 	if runtime.GOOS != "linux" || isLocal {

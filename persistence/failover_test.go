@@ -122,3 +122,28 @@ func TestBusyLocalServerIsNotLost(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestOnlyRemoteServersHaveSilenceLimit(t *testing.T) {
+	testenv.Linux(t, "TCP_USER_TIMEOUT")
+	t.Parallel()
+	limit := int(persistence.SilenceTimeout.Milliseconds())
+	for address, want := range map[string]int{"192.0.2.1:5432": limit, "[2001:db8::1]:5432": limit, "127.0.0.1:5432": 0, "[::1]:5432": 0} {
+		listener, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}) // only lends its socket
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = listener.Close() })
+		socket, err := listener.SyscallConn()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := persistence.LimitSilence("tcp", address, socket); err != nil {
+			t.Fatal(err)
+		}
+		var got int
+		_ = socket.Control(func(fd uintptr) { got, err = syscall.GetsockoptInt(int(fd), syscall.IPPROTO_TCP, persistence.TCPUserTimeout) })
+		if err != nil || got != want {
+			t.Errorf("%s: the limit is %d ms, want %d (%v)", address, got, want, err)
+		}
+	}
+}
