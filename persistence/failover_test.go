@@ -141,7 +141,9 @@ func TestOnlyRemoteServersHaveSilenceLimit(t *testing.T) {
 			t.Fatal(err)
 		}
 		var got int
-		_ = socket.Control(func(fd uintptr) { got, err = syscall.GetsockoptInt(int(fd), syscall.IPPROTO_TCP, persistence.TCPUserTimeout) })
+		_ = socket.Control(func(fd uintptr) {
+			got, err = syscall.GetsockoptInt(int(fd), syscall.IPPROTO_TCP, persistence.TCPUserTimeout)
+		})
 		if err != nil || got != want {
 			t.Errorf("%s: the limit is %d ms, want %d (%v)", address, got, want, err)
 		}
