@@ -1,6 +1,7 @@
 package community
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -128,7 +129,7 @@ func TestRefusedUserJoins(t *testing.T) {
 	if m := r.asks[0].Msg.(*protocol.AccessChanged); len(m.Users) != 1 || m.Users[0] != otto.UserID {
 		t.Errorf("invalidated %+v", m)
 	}
-	if r := w.add(admin, w.newUser("new")); len(r.asks) != 1 {
+	if r := w.add(admin, w.newUser("new")); slices.Contains(r.trace, "AccessChanged") {
 		t.Errorf("no channel has cached anything about a new user: %v", r.trace)
 	}
 }

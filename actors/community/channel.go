@@ -260,7 +260,7 @@ func (s *State) channelUpdated(t turn.Turn, old, updated protocol.Channel) (turn
 		thenReply := replyIfAcknowledged(turn.Outcome{Reply: &updated})
 		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, thenReply, events...)
 	}
-	return turn.Outcome{Reply: &updated, Events: events, Messages: s.outdateListeners()}, nil // they have the name
+	return s.outdateListeners(turn.Outcome{Reply: &updated, Events: events}), nil // they have the name
 }
 
 func (s *State) replaceChannels(changed ...protocol.Channel) {

@@ -151,7 +151,7 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 		s.row = updated
 		out := turn.Outcome{Reply: &updated, Events: []protocol.Event{s.communityUpdatedEvent()}}
 		if updated.DefaultNotificationLevel != old.DefaultNotificationLevel {
-			out.Messages = s.outdateListeners()
+			out = s.outdateListeners(out)
 		}
 		return out, nil
 	})

@@ -129,7 +129,7 @@ func (s *State) publishMemberAs(t turn.Turn, user protocol.UserID, change string
 	out := s.joinTopicsThenReply(user, reply)
 	out.Events = events
 	if len(s.roster.members) <= protocol.MaxNotifiedByDefault+1 { // in a crowd, a newcomer's own level can wait for a minute
-		out.Messages = append(out.Messages, s.outdateListeners()...)
+		out = s.outdateListeners(out)
 	}
 	return out, nil
 }

@@ -48,7 +48,7 @@ func (s *State) updateInstanceOwner(_ turn.Turn, m *protocol.OwnerChanged) (turn
 	}
 	sightChange := s.watchSightOf(m.User)
 	s.setInstanceOwner(m.User, m.Owner)
-	return s.publishSight(turn.Outcome{Revokes: !m.Owner, Messages: s.outdateListeners()}, sightChange()), nil
+	return s.outdateListeners(s.publishSight(turn.Outcome{Revokes: !m.Owner}, sightChange())), nil
 }
 
 // nonReaders returns the members whose roles don't let them read. In most communities there are none.
