@@ -42,6 +42,8 @@ has-commit = $(shell git rev-parse -q --verify '$1^{commit}' 2>/dev/null)
 PREVIOUS_RELEASE := 574b68456
 # The linter holds lines that were written after this commit to 140 columns.
 LONG_LINES_UNTIL := f2e9c24b
+# Lines that were written after this commit have one assignment each, and none in the header of an if or switch.
+DENSE_LINES_UNTIL := 364470be7
 
 .PHONY: help
 help: ## show this help
@@ -142,6 +144,8 @@ notices: go $(WEB)/node_modules ## collect the license texts of the dependencies
 .PHONY: check
 check: programs-check check-bots ## format, lint, and check types and texts, before every commit
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
+	$(if $(call has-commit,$(DENSE_LINES_UNTIL)),go run ./deploy/dev/assignments $(DENSE_LINES_UNTIL),\
+		@echo "This clone lacks the history, so the assignments in new lines were not checked")
 	go test -count=1 ./protocol/locales -run TestTextsAre
 	go run $(GOLANGCI) run
 	go -C $(MEDIA_SERVER) run $(GOLANGCI) run --enable lll

@@ -63,8 +63,10 @@ func (f *front) dropsEvent(m *protocol.Fanout) bool {
 	if !m.IsPausable() {
 		return false
 	}
-	channel, now := m.Topics[0], socket.Now()
-	p, isFromOtherNode := f.relay.pauses[channel], m.Readers == nil && m.Serial.From != 0
+	channel := m.Topics[0]
+	now := socket.Now()
+	p := f.relay.pauses[channel]
+	isFromOtherNode := m.Readers == nil && m.Serial.From != 0
 	switch {
 	case p.hasBegun():
 		if !p.isEnding && isFromOtherNode && now-p.at >= int64(pauseRepeatAfter) {
@@ -78,7 +80,9 @@ func (f *front) dropsEvent(m *protocol.Fanout) bool {
 		p = &pause{}
 		f.relay.pauses[channel] = p
 	}
-	if p.unneeded, p.at = p.unneeded+1, now; p.hasBegun() {
+	p.unneeded++
+	p.at = now
+	if p.hasBegun() {
 		f.restartAudiences(channel)
 		f.requestPause(m, p)
 	}
@@ -99,7 +103,9 @@ func (f *front) requestPause(unneeded *protocol.Fanout, p *pause) {
 func (f *front) restartAudiences(channel protocol.Topic) {
 	f.onAudiences(channel, func(s *shard, r *audience) {
 		r.expireUpTo(s.audiences.lastPosition)
-		r.lastDelivered, r.newestBeforeRecent, r.createdAt = protocol.SeqMark{}, protocol.SeqMark{}, protocol.InstantOf(time.Now())
+		r.lastDelivered = protocol.SeqMark{}
+		r.newestBeforeRecent = protocol.SeqMark{}
+		r.createdAt = protocol.InstantOf(time.Now())
 	})
 }
 
@@ -131,9 +137,10 @@ func (f *front) unpause(topics []protocol.Topic) {
 }
 
 func (f *front) requestUnpause(channel protocol.Topic, p *pause) {
-	r, id, began := f.relay, channel.Place().ID().String(), time.Now()
+	r := f.relay
+	began := time.Now()
 	request := &protocol.UnpauseChannel{Node: r.node.ID()}
-	r.node.AskAsync(string(protocol.KindChannel), id, request, unpauseTimeout, func(answer any, _ error) {
+	r.node.AskAsync(string(protocol.KindChannel), channel.Place().ID().String(), request, unpauseTimeout, func(answer any, _ error) {
 		r.post(frontTask(func(f *front) { f.endPause(channel, p, answer, time.Since(began)) }))
 	})
 }
@@ -153,11 +160,13 @@ func (f *front) endPause(channel protocol.Topic, p *pause, answer any, waited ti
 		}
 	})
 	for _, w := range p.waiters {
-		if w.pending--; w.pending == 0 {
+		w.pending--
+		if w.pending == 0 {
 			w.finish()
 		}
 	}
-	if *p = (pause{unneeded: p.unneeded, at: p.at}); !hasFailed {
+	*p = pause{unneeded: p.unneeded, at: p.at}
+	if !hasFailed {
 		delete(f.relay.pauses, channel)
 	}
 }
@@ -176,10 +185,12 @@ func (f *front) awaitUnpaused(topics []protocol.Topic, isPatient bool, onDone fu
 	var awaited []*pause
 	for _, t := range topics {
 		if p := f.relay.pauses[t]; p != nil && p.isEnding && (isPatient || !p.isLate) {
-			p.waiters, awaited = append(p.waiters, w), append(awaited, p)
+			p.waiters = append(p.waiters, w)
+			awaited = append(awaited, p)
 		}
 	}
-	if w.pending = len(awaited); w.pending == 0 {
+	w.pending = len(awaited)
+	if w.pending == 0 {
 		w.finish()
 	} else if !isPatient {
 		giveUp := frontTask(func(*front) {
