@@ -5,6 +5,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -34,12 +35,6 @@ var (
 			UNION ALL SELECT a.user_id FROM unnest($4::uuid[]) AS r (id), LATERAL (
 				SELECT user_id FROM role_assignment WHERE role_id = r.id ORDER BY user_id LIMIT $5 + 1) AS a
 			OFFSET $5)`)
-
-	// notifyPresent is the statement of both passes. A plain DISTINCT could hash all subscriptions for each batch.
-	notifyPresent = query(notifyStatement(namedCandidates + `
-		UNION ` + nextBatch(`id`, `unnest($20::uuid[]) AS n (id) WHERE true`) + `
-		UNION ` + nextBatch(`user_id`, `(SELECT DISTINCT ON (user_id) user_id FROM push_subscription ORDER BY user_id) AS s
-			WHERE $18::boolean AND `+RowExists(`FROM membership h WHERE h.user_id = s.user_id AND h.community_id = $6`))))
 
 	insertBroadcast = query(`
 		WITH again AS (UPDATE notice SET broadcast_pass = 2, after_user = NULL WHERE message_id = $1)
@@ -74,42 +69,31 @@ var (
 			RETURNING id
 		)`
 
-	// catchUpMember makes the notifications of the user $1 for the newest $2 broadcasts that they have missed. It leaves out
-	// those from before the user had the channel or the role, those during a mute, and mentions that an edit has removed. A
-	// mention in a thread is read if the user has read the channel since.
-	catchUpMember = query(`
+	// takeMissed returns each missedBroadcast of the user $1, the newest first, and advances last_broadcast. It leaves out those from
+	// before the user had the channel or the role, and mentions that an edit has removed.
+	takeMissed = query(`
 		WITH missed AS (
-			SELECT b.*, h.joined_at, h.suppress_everyone, h.suppress_roles FROM (
-				SELECT community_id, last_broadcast, joined_at, suppress_everyone, suppress_roles FROM membership WHERE user_id = $1 ORDER BY id FOR NO KEY UPDATE
+			SELECT b.*, h.joined_at FROM (
+				SELECT community_id, last_broadcast, joined_at FROM membership WHERE user_id = $1 ORDER BY id FOR NO KEY UPDATE
 			) AS h JOIN broadcast b ON b.community_id = h.community_id AND b.id > h.last_broadcast
 		), advanced AS (
 			UPDATE membership h SET last_broadcast = newest.id FROM (SELECT community_id, max(id) AS id FROM missed GROUP BY 1) AS newest
 			WHERE h.user_id = $1 AND h.community_id = newest.community_id
-		), mentioning AS MATERIALIZED (
-			SELECT m.* FROM (SELECT * FROM missed WHERE created_at >= joined_at OFFSET 0) AS b CROSS JOIN LATERAL (
-				SELECT id, channel_id, author_id, parent_message_id, seq, sent_at FROM message m
-				WHERE m.id = b.message_id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND ` + RowExists(`FROM `+senderOf("m.author_id", "m.id")+` AS a`) + `
-				FOR KEY SHARE OF m
-			) AS m
-			WHERE ` + RowExists(`FROM message_mention x WHERE x.message_id = b.message_id AND x.special_kind = ANY (b.kinds)
-				AND (x.special_kind = 'channel' AND NOT b.suppress_everyone OR NOT b.suppress_roles AND `+hadRole(`a.role_id::text = x.special_kind`)+`)`) + `
-				AND (b.shown_to IS NULL OR $1 = ANY (b.shown_to) OR ` + hadRole(`a.role_id = ANY (b.shown_to)`) + ` OR ` + isInstanceOwner + `)
-				AND NOT ` + RowExists(`FROM notification n WHERE n.message_id = b.message_id AND n.user_id = $1`) + `
-		), place AS MATERIALIZED (
-			SELECT c.id, greatest(` + enteredAt + `, ` + mutedUntil("c.id") + `) AS since
-			FROM channel c JOIN membership h ON h.user_id = $1 AND h.community_id = c.community_id
-			LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id
-			WHERE c.id = ANY (ARRAY (SELECT DISTINCT channel_id FROM mentioning)) AND ` + readsChannel("$1", "c.id") + `
-				AND ` + levelOf("$1", "c.id") + ` <> 'none'
 		)
-		INSERT INTO notification (id, user_id, type, message_id, channel_id, author_id, parent_message_id, created_at, read)
-		SELECT ` + newNotificationID + `, $1, 'USER_MENTION', m.id, m.channel_id, m.author_id, m.parent_message_id, m.sent_at,
-			coalesce(CASE WHEN m.parent_message_id IS NULL THEN m.seq <= r.last_read_seq ELSE m.sent_at < r.last_read_at END, false)
-		FROM mentioning m JOIN place ON place.id = m.channel_id AND m.sent_at >= place.since
-		LEFT JOIN read_receipt r ON r.user_id = $1 AND r.channel_id = m.channel_id
-		WHERE ` + takesNotifications("$1", "m.author_id") + `
-		ORDER BY m.sent_at DESC LIMIT $2
-		ON CONFLICT DO NOTHING RETURNING id`)
+		SELECT m.*, mentions.everyone, mentions.role
+		FROM (SELECT * FROM missed WHERE created_at >= joined_at OFFSET 0) AS b, LATERAL (
+			SELECT bool_or(x.special_kind = 'channel') AS everyone, bool_or(` + hadRole(`a.role_id::text = x.special_kind`) + `) AS role
+			FROM message_mention x WHERE x.message_id = b.message_id AND x.special_kind = ANY (b.kinds)
+		) AS mentions, LATERAL (
+			SELECT id, channel_id, author_id, sent_at FROM message m
+			WHERE (mentions.everyone OR mentions.role) AND m.id = b.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
+				AND ` + RowExists(`FROM `+senderOf("m.author_id", "m.id")+` AS a`) + `
+			FOR KEY SHARE OF m
+		) AS m
+		WHERE (b.shown_to IS NULL OR $1 = ANY (b.shown_to) OR ` + hadRole(`a.role_id = ANY (b.shown_to)`) + ` OR ` + isInstanceOwner + `)
+			AND NOT ` + RowExists(`FROM channel c LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id
+				WHERE c.id = m.channel_id AND m.sent_at < `+enteredAt) + `
+		ORDER BY m.sent_at DESC`)
 
 	sweepBroadcasts = query(`DELETE FROM broadcast WHERE created_at < $1`)
 )
@@ -158,16 +142,58 @@ func storeBroadcast(ctx context.Context, tx pgx.Tx, n *Notice) error {
 // user's notifications, and before the user changes a setting that decides about them.
 func (db *DB) catchUp(ctx context.Context, user protocol.UserID) error {
 	_, isBehind, err := db.behind(ctx, user)
-	var added []protocol.AnyID
+	var stored storedDecisions
 	if isBehind {
-		added, err = Collect(ctx, db.pool, pgx.RowTo[protocol.AnyID], catchUpMember, user, protocol.MaxNotifications)
+		err = db.InTx(ctx, func(tx pgx.Tx) (err error) {
+			stored, err = notifyOfMissed(ctx, tx, user)
+			return err
+		})
 	}
-	if len(added) > 0 {
+	if err == nil && len(stored.Unread) > 0 {
+		added := make([]protocol.AnyID, len(stored.Unread))
+		for i, n := range stored.Unread {
+			added[i] = n.ID
+		}
 		b := &pgx.Batch{}
 		queueRecheck(b, added)
 		err = db.pool.SendBatch(ctx, b).Close()
 	}
 	return TranslateError(err, "make missed notifications of "+user.String())
+}
+
+type missedBroadcast struct {
+	Message                        protocol.MessageID
+	Channel                        protocol.ChannelID
+	Author                         protocol.UserID
+	SentAt                         protocol.Instant
+	MentionsEveryone, MentionsRole bool // a role that the user had then
+}
+
+func notifyOfMissed(ctx context.Context, tx pgx.Tx, user protocol.UserID) (storedDecisions, error) {
+	missed, err := Collect(ctx, tx, scanStruct[missedBroadcast], takeMissed, user)
+	if err != nil || len(missed) == 0 {
+		return storedDecisions{}, err
+	}
+	list := make([]audience, len(missed))
+	for i, m := range missed {
+		list[i] = audience{
+			Place: protocol.AnyID(m.Channel), Users: []protocol.UserID{user}, Author: m.Author, MutedAt: m.SentAt, Message: m.Message,
+		}
+	}
+	d := decisions{isLate: true, isQuiet: true}
+	err = readRecipients(ctx, tx, protocol.InChannel(missed[0].Channel), list, func(i int, r *rules.Recipient) {
+		m := &missed[i]
+		r.HasMentionedRole = m.MentionsRole
+		// Whoever wanted all messages then has been notified then.
+		result := rules.Notification(&rules.SentMessage{Author: m.Author, MentionsEveryone: m.MentionsEveryone}, r)
+		if result == protocol.NoticeUserMention && len(d.list) < protocol.MaxNotifications {
+			d.list = append(d.list, decision{Message: m.Message, User: user, Type: result, At: m.SentAt})
+		}
+	})
+	if err != nil {
+		return storedDecisions{}, err
+	}
+	return d.store(ctx, tx)
 }
 
 // readBehind finds the users who have missed a broadcast.

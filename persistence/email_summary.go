@@ -22,7 +22,9 @@ const wantsSummary = `EXISTS (SELECT FROM email_summary WHERE user_id = $1 AND d
 var missedNotifications = ` FROM notification n LEFT JOIN channel c ON c.id = n.channel_id
 	WHERE n.user_id = e.user_id AND NOT n.read AND NOT n.dismissed AND (` + isMention + ` OR n.type = 'THREAD_REPLY')
 		AND ` + messageVisible + ` AND (n.channel_id IS NULL OR ` + levelOf("n.user_id", "n.channel_id") + ` <> 'none')
-		AND ` + conversationReadable + ` AND ` + takesNotifications("n.user_id", "n.author_id") + `
+		AND ` + conversationReadable + `
+		AND ` + RowExists(`FROM app_user u WHERE u.id = n.user_id AND NOT u.banned AND u.leaving_at IS NULL`) + `
+		AND NOT ` + RowExists(`FROM user_block b WHERE b.blocker_id = n.user_id AND b.blocked_id = n.author_id`) + `
 		AND ` + acceptsPushes("n.user_id", "c.community_id", "n.channel_id", "n.direct_message_group_id")
 
 var (
@@ -55,17 +57,18 @@ var (
 	selectMissed = query(`
 		SELECT e.token, p.channel_id, p.direct_message_group_id, p.thread, p.community_id, coalesce(co.name, ''), coalesce(p.name, ''),
 			p.is_forum, coalesce(g.is_group, false), ARRAY (SELECT username FROM app_user WHERE id = ANY (p.authors) ORDER BY username),
-			p.mentions, p.count - p.mentions
+			p.types, p.replied
 		FROM email_summary e JOIN confirmed_email a ON a.user_id = e.user_id AND a.address = $2 CROSS JOIN LATERAL (
 			SELECT n.channel_id, n.direct_message_group_id, c.community_id, c.name, c.forum IS NOT NULL AS is_forum,
 				coalesce(n.parent_message_id, CASE WHEN c.forum IS NOT NULL THEN n.message_id END) AS thread,
-				count(*), count(*) FILTER (WHERE ` + isMention + `) AS mentions, max(n.created_at) AS at,
+				bool_or(` + isMention + `) AS has_mention, max(n.created_at) AS at, array_agg(n.type::text) AS types,
+				array_agg((SELECT ` + repliedUser + ` FROM message m WHERE m.id = n.message_id)) AS replied,
 				array_agg(n.author_id) FILTER (WHERE n.channel_id IS NULL) AS authors
 			` + missedNotifications + ` AND n.created_at > e.covered_from AND n.created_at <= e.covered_until
 			GROUP BY 1, 2, 3, 4, 5, 6
 		) AS p LEFT JOIN community co ON co.id = p.community_id
 		LEFT JOIN direct_message_group g ON g.id = p.direct_message_group_id
-		WHERE e.user_id = $1 AND e.due_at IS NOT NULL ORDER BY p.mentions > 0 DESC, p.at DESC LIMIT 20`)
+		WHERE e.user_id = $1 AND e.due_at IS NOT NULL ORDER BY p.has_mention DESC, p.at DESC LIMIT 20`)
 
 	deleteEmail = query(`DELETE FROM outgoing_email WHERE id = $1`)
 )
@@ -137,7 +140,20 @@ func (db *DB) claimSummaryRecipients(ctx context.Context) ([]EmailRecipient, err
 
 // SummaryLines returns what a queued summary has to say now. If that is nothing, it deletes the email.
 func (db *DB) SummaryLines(ctx context.Context, email protocol.AnyID, to EmailRecipient) ([]Missed, error) {
-	lines, err := listRows(ctx, db, "read summary", scanStruct[Missed], selectMissed, to.User, to.Address)
+	scan := func(row pgx.CollectableRow) (m Missed, err error) {
+		var types []string
+		var replied []*protocol.UserID
+		err = row.Scan(fieldPointers(&m.UnsubscribeToken, &m.In, &m.Thread, &m.Community, &m.CommunityName, &m.ChannelName,
+			&m.IsForum, &m.IsGroup, &m.Authors, &types, &replied)...)
+		for i := range replied {
+			if types[i] == protocol.NoticeThreadReply || protocol.IsInlineReply(types[i], to.User, replied[i]) {
+				m.Replies++
+			}
+		}
+		m.Mentions = len(types) - m.Replies
+		return m, err
+	}
+	lines, err := listRows(ctx, db, "read summary", scan, selectMissed, to.User, to.Address)
 	if err != nil || len(lines) > 0 {
 		return lines, err
 	}

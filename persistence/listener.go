@@ -1,85 +1,87 @@
 package persistence
 
 import (
-	"strconv"
+	"context"
 	"sync/atomic"
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Listeners are the users whom a plain message in a channel notifies. The channel keeps them in memory.
 type Listeners struct {
 	ChannelName  string
-	Alerted      []Listener        // follow the community's default level, and get no rows
+	Alerted      []rules.Recipient // follow the community's default level, and get no rows
 	Chosen       []protocol.UserID // have chosen the level "all"
 	IsIncomplete bool              // too many have chosen it
-	MayPush      bool              // an alerted user may have a push subscription
+	MayPush      bool              // an alerted user has a push subscription
 }
 
-// Listener is a user who gets alerts, except about the messages of the blocked users.
-type Listener struct {
-	User    protocol.UserID
-	Blocked []protocol.UserID
-}
-
-// ListenersRow stores nothing, but reads the Listeners in the transaction of a message. So no sender waits for another round trip,
-// and the channel accepts messages while Postgres is unreachable.
-type ListenersRow struct {
+// ChannelListeners has the Listeners once a NotifyRow has read them. So the channel accepts messages while Postgres is unreachable.
+type ChannelListeners struct {
 	Channel protocol.ChannelID
 	Found   atomic.Pointer[Listeners]
 }
 
-// alertsMayPush is an SQL condition: the community x.community_id alerts its members, and one of them has a push subscription.
-var alertsMayPush = `CASE WHEN ` + defaultLevelIn("x.community_id") + ` = 'all' THEN ` + RowExists(`FROM membership h
-	WHERE h.community_id = x.community_id AND `+RowExists(`FROM push_subscription s WHERE s.user_id = h.user_id`)) + ` ELSE false END`
-
-// channelTerms are the columns of the channel c that plainMessage needs.
-const channelTerms = `c.id AS channel_id, c.community_id, c.name, ` + isGated + ` AS is_gated, c.view_overridden`
-
-var maxListeners = strconv.Itoa(protocol.MaxNotifiedByDefault)
-
-var selectListeners = newStatement(Statement{
-	Name:  "select listeners",
-	Stage: 3,
-	SQL: `
-	SELECT asked.i - 1, x.name, listed.alerted, listed.chosen, cardinality(found.users) > ` + maxListeners + `,
-		CASE WHEN listed.alerted IS NULL THEN false ELSE ` + alertsMayPush + ` END
-	FROM unnest($1::uuid[]) WITH ORDINALITY AS asked (id, i),
-	LATERAL (SELECT ` + channelTerms + `, ` + hasLevelAll + ` AS has_level_all FROM channel c WHERE c.id = asked.id OFFSET 0) AS x,
-	LATERAL (SELECT CASE WHEN x.has_level_all THEN ARRAY (` + plainMessage.fill(levelAllCandidates) + ` LIMIT ` + maxListeners + ` + 1)
-		ELSE '{}' END AS users OFFSET 0) AS found,
-	LATERAL (
-		SELECT array_agg(user_id) FILTER (WHERE type = 'CHANNEL_MESSAGE') AS chosen,
-			json_agg(json_build_object('User', user_id, 'Blocked', ARRAY (SELECT blocked_id FROM user_block WHERE blocker_id = d.user_id)))
-				FILTER (WHERE type = '` + alertType + `') AS alerted
-		FROM (` + plainMessage.fill(decideTypes(`unnest(found.users) AS batch (user_id)`, "false")) + ` OFFSET 0) AS d
-		WHERE cardinality(found.users) <= ` + maxListeners + `
-	) AS listed`,
-	Args: func(rows []Row) []any {
-		return []any{Column(rows, func(r *ListenersRow) protocol.ChannelID { return r.Channel })}
-	},
-	Scan: func(rows []Row, result pgx.Rows) error {
-		for result.Next() {
-			var i int
-			var l Listeners
-			if err := result.Scan(fieldPointers(&i, &l)...); err != nil {
-				return err
-			}
-			rows[i].(*ListenersRow).Found.Store(&l)
-		}
-		return result.Err()
-	},
-})
-
-// Statement implements Row.
-func (*ListenersRow) Statement() *Statement { return selectListeners }
-
-// Result returns nil until the statement has run, or if r is nil. Any goroutine may call it.
-func (r *ListenersRow) Result() *Listeners {
-	if r == nil {
+// Result returns nil until they are read, or if c is nil. Any goroutine may call it.
+func (c *ChannelListeners) Result() *Listeners {
+	if c == nil {
 		return nil
 	}
-	return r.Found.Load()
+	return c.Found.Load()
+}
+
+var selectAnyHasPush = query(`SELECT EXISTS (SELECT FROM push_subscription WHERE user_id = ANY ($1::uuid[]))`)
+
+func anyHasPush(ctx context.Context, q querier, users []protocol.UserID) (has bool, err error) {
+	if len(users) > 0 {
+		err = q.QueryRow(ctx, selectAnyHasPush, users).Scan(&has)
+	}
+	return has, err
+}
+
+// readListeners reads those that are unknown.
+func readListeners(ctx context.Context, conn *pgx.Conn, unknown []*ChannelListeners) error {
+	if len(unknown) == 0 {
+		return nil
+	}
+	candidates := make([]withLevelAll, len(unknown))
+	b := &pgx.Batch{}
+	for i, c := range unknown {
+		queueRowOrZero(b, &candidates[i], selectNextWithLevelAll, c.Channel, nil, protocol.MaxNotifiedByDefault+1, NoticeBatch)
+	}
+	if err := conn.SendBatch(ctx, b).Close(); err != nil {
+		return err
+	}
+	found := make([]Listeners, len(unknown))
+	list := make([]audience, len(unknown))
+	for i, c := range candidates {
+		found[i] = Listeners{ChannelName: c.ChannelName, IsIncomplete: len(c.Users) > protocol.MaxNotifiedByDefault}
+		if !found[i].IsIncomplete {
+			list[i] = audience{Place: protocol.AnyID(unknown[i].Channel), Users: c.Users}
+		}
+	}
+	alerted := make([][]protocol.UserID, len(unknown))
+	err := readRecipients(ctx, conn, protocol.InChannel(unknown[0].Channel), list, func(i int, r *rules.Recipient) {
+		switch rules.Notification(&rules.SentMessage{}, r) {
+		case protocol.NoticeChannelMessage:
+			found[i].Chosen = append(found[i].Chosen, r.ID)
+		case rules.Alert:
+			found[i].Alerted = append(found[i].Alerted, *r)
+			alerted[i] = append(alerted[i], r.ID)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	for i, c := range unknown {
+		found[i].MayPush, err = anyHasPush(ctx, conn, alerted[i])
+		if err != nil {
+			return err
+		}
+		c.Found.Store(&found[i])
+	}
+	return nil
 }

@@ -1,13 +1,12 @@
 package persistence
 
 import (
-	"bytes"
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -23,7 +22,6 @@ type Notice struct {
 	In      protocol.Place
 	Parent  *protocol.MessageID // the message to which this one replies; nil: it is not a reply
 	Author  *protocol.UserID    // nil: a webhook, or the account was deleted
-	Seq     int64
 	SentAt  protocol.Instant
 	Spans   []byte // JSON
 	Files   []protocol.Attachment
@@ -38,37 +36,47 @@ type Notice struct {
 	AuthorProfile  protocol.Author
 	AuthorNickname *string
 
-	MentionedUsers   []protocol.UserID // with the user whom an inline reply notifies
+	RepliedUser      *protocol.UserID  // see protocol.Message.RepliedUser
+	MentionedUsers   []protocol.UserID // with RepliedUser
 	MentionedAliases []protocol.AnyID  // alias groups
 	MentionedRoles   []protocol.RoleID
 	MentionsHere     bool // the message mentions @here: all members who are online
 	MentionsChannel  bool // the message mentions @channel: all members
-	HasLevelAllUsers bool // some users have the notification level "all": every message notifies them
 }
 
-// notifiesOnlyLevelAll reports whether only users with the notification level "all" are notified: the message is in a
-// channel, mentions nobody and is not a reply.
-func (n *Notice) notifiesOnlyLevelAll() bool {
-	mentions := len(n.MentionedUsers)+len(n.MentionedAliases)+len(n.MentionedRoles) > 0 || n.MentionsHere || n.MentionsChannel
-	return n.Parent == nil && n.In.Group.IsZero() && !mentions
+func (n *Notice) sent() *rules.SentMessage {
+	return &rules.SentMessage{
+		Author: protocol.ValueOr(n.Author, protocol.UserID{}), IsDirect: !n.In.Group.IsZero(), IsInThread: n.Parent != nil,
+		Named: n.MentionedUsers, MentionsEveryone: n.MentionsChannel,
+	}
 }
 
-// selectNotice returns a query for the Notice n, which the FROM clause from defines. hasLevelAll is an SQL
-// condition about the channel c. That level is ignored for replies.
-func selectNotice(from, hasLevelAll string) string {
+// audience returns one without users.
+func (n *Notice) audience() audience {
+	return audience{
+		Place: n.In.ID(), Author: protocol.ValueOr(n.Author, protocol.UserID{}), Parent: protocol.ValueOr(n.Parent, protocol.MessageID{}),
+		Roles: n.MentionedRoles, Aliases: n.MentionedAliases,
+	}
+}
+
+func (n *Notice) alertFor(user protocol.UserID) protocol.AddedNotification {
+	return protocol.AddedNotification{User: user, ID: protocol.AlertID(n.Message, user), Type: protocol.NoticeChannelMessage}
+}
+
+// selectNotice returns a query for the Notice n, which the FROM clause from defines.
+func selectNotice(from string) string {
 	return `
 		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id,
-			m.author_id, m.seq, m.sent_at, m.spans, ` + attachmentList + `, ` + describedExtra + `,
+			m.author_id, m.sent_at, m.spans, ` + attachmentList + `, ` + describedExtra + `,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
 				OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
 			c.community_id, c.name, ` + nameOfThread + `, coalesce(` + isGated + `, false) AS is_gated,
 			coalesce(c.view_overridden, false) AS view_overridden,
 			a.id, coalesce(a.username, ''), a.display_name, a.avatar_file_id,
 			` + nicknameOf("a.id", "c.community_id") + `,
-			array_remove(mentions.users || ` + repliedUser + `, NULL) AS mentioned, mentions.aliases,
+			` + repliedUser + `, array_remove(mentions.users || ` + repliedUser + `, NULL), mentions.aliases,
 			ARRAY (SELECT r.id FROM role r WHERE mentions.kinds IS NOT NULL AND r.community_id = c.community_id AND r.id::text = ANY (mentions.kinds)),
-			coalesce(mentions.here, false), coalesce(mentions.everybody, false),
-			m.parent_message_id IS NULL AND m.channel_id IS NOT NULL AND ` + hasLevelAll + ` AS has_level_all
+			coalesce(mentions.here, false), coalesce(mentions.everybody, false)
 		FROM ` + from + ` JOIN ` + messageByID("n.message_id") + `
 		LEFT JOIN LATERAL ` + senderOf("m.author_id", "m.id") + ` AS a ON true
 		LEFT JOIN channel c ON c.id = m.channel_id
@@ -89,7 +97,7 @@ var (
 	claimNotice = query(selectNotice(`(
 		SELECT message_id, after_user, broadcast_pass FROM notice WHERE queued_at <= now() + interval '1 millisecond'
 		ORDER BY queued_at, message_id LIMIT 1 FOR UPDATE SKIP LOCKED
-	) AS n`, hasLevelAll))
+	) AS n`))
 
 	// useOnlyIndexScans makes the cost of a batch independent of statistics. Otherwise Postgres reads a small table whole for each
 	// user, and keeps that plan while the table grows. A bitmap scan reads all members before a LIMIT can stop it.
@@ -98,6 +106,9 @@ var (
 	selectAnyDueNotice = query(`SELECT coalesce(min(queued_at) <= now() + interval '1 millisecond', false) FROM notice`)
 
 	deleteNotice = query(`DELETE FROM notice WHERE message_id = $1`)
+
+	// continueNotice moves a notice to the end of the queue, so that other messages have their turn.
+	continueNotice = query(`UPDATE notice SET after_user = $2, queued_at = greatest(queued_at, now()) WHERE message_id = $1`)
 
 	// postponeNotice delays a notice by a minute. It does nothing if another node is already retrying the notice.
 	postponeNotice = query(`UPDATE notice SET queued_at = $2::timestamptz + interval '1 minute' WHERE message_id = (
@@ -114,15 +125,6 @@ var (
 // RowExists returns an SQL condition that means EXISTS (SELECT <from>), but makes Postgres do one index lookup for each user.
 // With EXISTS, Postgres would read all members of the community for each batch of users.
 func RowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1) IS NOT NULL)` }
-
-// nextOf returns those of some users who can be in the next batch, if they are all candidates. It reorders the list.
-func (n *Notice) nextOf(users []protocol.UserID) []protocol.UserID {
-	compare := func(a, b protocol.UserID) int { return bytes.Compare(a[:], b[:]) }
-	users = slices.DeleteFunc(users, func(u protocol.UserID) bool { return n.After != nil && compare(u, *n.After) <= 0 })
-	slices.SortFunc(users, compare)
-	users = slices.Compact(users)
-	return users[:min(len(users), NoticeBatch)]
-}
 
 // NotifyStepResult is the result of NotifyStep.
 type NotifyStepResult struct {
@@ -166,17 +168,34 @@ func (r *NotifyStepResult) notify(ctx context.Context, tx pgx.Tx, who Attendance
 		return err
 	}
 	r.Notice = *n
-	notifiesNobody := n.Deleted || (n.notifiesOnlyLevelAll() && !n.HasLevelAllUsers)
-	if notifiesNobody {
+	if n.Deleted {
 		_, err := tx.Exec(ctx, deleteNotice, n.Message)
 		return err
 	}
-	if err := chooseBroadcast(ctx, tx, &r.Notice); err != nil {
+	n = &r.Notice
+	if err := chooseBroadcast(ctx, tx, n); err != nil {
 		return err
 	}
-	err := notifyBatch(ctx, tx, r, who)
-	if err == nil && !r.More && r.Notice.Pass == firstPass {
-		err = storeBroadcast(ctx, tx, &r.Notice)
+	message := n.sent()
+	present, err := who.present(ctx, n, message)
+	if err != nil {
+		return err
+	}
+	users, err := n.nextCandidates(ctx, tx, present)
+	if err != nil {
+		return err
+	}
+	if err := r.notifyUsers(ctx, tx, message, users); err != nil {
+		return err
+	}
+	r.More = len(users) == NoticeBatch
+	switch {
+	case r.More:
+		_, err = tx.Exec(ctx, continueNotice, n.Message, users[NoticeBatch-1])
+	case n.Pass == firstPass:
+		err = storeBroadcast(ctx, tx, n)
+	default:
+		_, err = tx.Exec(ctx, deleteNotice, n.Message)
 	}
 	if err != nil {
 		return err
@@ -184,52 +203,65 @@ func (r *NotifyStepResult) notify(ctx context.Context, tx pgx.Tx, who Attendance
 	return storeNewNotificationEvent(ctx, tx, r)
 }
 
-// args returns the arguments of n.statement for the next batch.
-func (n *Notice) args(ctx context.Context, now protocol.Instant, who Attendance) ([]any, error) {
-	mentioned := n.MentionedUsers
-	if n.MentionsHere && !n.MentionsChannel && n.In.Group.IsZero() { // in groups all members are notified anyway
-		online, err := who.Online(ctx, n)
+// present returns the users whom a message may notify because they are there. It sets message.Here.
+func (who Attendance) present(ctx context.Context, n *Notice, message *rules.SentMessage) (users []protocol.UserID, err error) {
+	if n.MentionsHere && !n.MentionsChannel && n.In.Group.IsZero() { // otherwise all members are candidates anyway
+		users, err = who.Online(ctx, n)
 		if err != nil {
 			return nil, fmt.Errorf("find members who are online: %w", err)
 		}
-		mentioned = n.nextOf(slices.Concat(mentioned, online))
-	}
-	args := []any{
-		n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, // $1 to $7
-		mentioned, n.MentionedAliases, n.MentionsChannel, n.HasLevelAllUsers, n.After, NoticeBatch, now, n.Seq, n.ViewOverridden, // $8 to $16
-		n.MentionedRoles, n.Pass == firstPass, n.MentionedUsers,
+		message.Here = make(map[protocol.UserID]bool, len(users))
+		for _, user := range users {
+			message.Here[user] = true
+		}
 	}
 	if n.Pass == noBroadcast {
-		return args, nil
+		return users, nil
 	}
 	connected, err := who.Connected(ctx, n)
-	return append(args, n.nextOf(connected)), err
+	return append(connected, users...), err
 }
 
-// notifyBatch makes the notifications of r.Notice for the next batch of users, and sets r.Items and r.More.
-func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, who Attendance) error {
-	args, err := r.Notice.args(ctx, r.At, who)
+// notifyUsers asks the rule about some users, stores the result, and sets r.Items.
+func (r *NotifyStepResult) notifyUsers(ctx context.Context, tx pgx.Tx, message *rules.SentMessage, users []protocol.UserID) error {
+	n := &r.Notice
+	asked := n.audience()
+	asked.Users = users
+	asked.Message = n.Message
+	d := decisions{isLate: true}
+	var alerted []protocol.UserID
+	err := readRecipients(ctx, tx, n.In, []audience{asked}, func(_ int, recipient *rules.Recipient) {
+		switch result := rules.Notification(message, recipient); result {
+		case rules.NoNotification:
+		case rules.Alert:
+			alerted = append(alerted, recipient.ID)
+			r.Items = append(r.Items, n.alertFor(recipient.ID))
+		default:
+			d.list = append(d.list, decision{Message: n.Message, User: recipient.ID, Type: result, At: r.At})
+		}
+	})
 	if err != nil {
 		return err
 	}
-	rows, _ := tx.Query(ctx, r.Notice.statement(), args...) // ForEachRow returns the error
-	var added protocol.AddedNotification
-	_, err = pgx.ForEachRow(rows, []any{&added.ID, &added.User, &added.Type, &r.queues, &r.More}, func() error {
-		if added.ID.IsZero() {
-			added.ID = protocol.AlertID(r.Notice.Message, added.User)
-		}
-		if !added.User.IsZero() { // otherwise the row only carries r.More
-			r.Items = append(r.Items, added)
-		}
-		return nil
-	})
+	mayPush, err := anyHasPush(ctx, tx, alerted)
+	if err != nil {
+		return err
+	}
+	if mayPush {
+		d.alerting = append(d.alerting, n.Message)
+	}
+	stored, err := d.store(ctx, tx)
+	for _, unread := range stored.Unread {
+		r.Items = append(r.Items, unread.AddedNotification)
+	}
+	r.queues = stored.Queues
 	return err
 }
 
 // Event returns the events that inform devices of notifications about the message.
 func (n *Notice) Event(items []protocol.AddedNotification, at protocol.Instant) (*protocol.AddedNotifications, error) {
 	channel, group := n.In.Channel.Ptr(), n.In.Group.Ptr()
-	return protocol.EncodeAddedNotifications(protocol.NewNotification{
+	added, err := protocol.EncodeAddedNotifications(protocol.NewNotification{
 		MessageID: &n.Message, ChannelID: channel, DirectMessageGroupID: group, ParentMessageID: n.Parent, CreatedAt: at,
 		CommunityID: n.Community.Ptr(), ChannelName: n.ChannelName, ThreadName: n.ThreadName,
 		AuthorID: n.AuthorProfile.ID, Author: &n.AuthorProfile, AuthorNickname: n.AuthorNickname,
@@ -237,6 +269,10 @@ func (n *Notice) Event(items []protocol.AddedNotification, at protocol.Instant) 
 			ID: n.Message, Spans: n.Spans, ChannelID: channel, DirectMessageGroupID: group, Attachments: n.Files, Extra: n.Extra,
 		},
 	}, items)
+	if err == nil {
+		added.RepliedUser = n.RepliedUser
+	}
+	return added, err
 }
 
 // PostponeNotice makes NotifyStep ignore a message for a minute. Call it after NotifyStep has failed for this message,

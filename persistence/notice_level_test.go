@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -184,9 +185,9 @@ func testDefaultLevelOfCommunity(t *testing.T, s statistics) {
 		if isNotified != step.want || !step.want && len(result.Items) > 0 || read.rows > 50*protocol.MaxNotifiedByDefault {
 			t.Errorf("%s: notified %v of %d, read %v", step.name, isNotified, len(result.Items), read)
 		}
-		listeners := &persistence.ListenersRow{Channel: r.channel}
-		r.mustStore(listeners)
-		isListener := slices.ContainsFunc(listeners.Result().Alerted, func(l persistence.Listener) bool { return l.User == r.me })
+		listeners := &persistence.ChannelListeners{Channel: r.channel}
+		r.mustStore(&persistence.NotifyRow{Notice: result.Notice, Purpose: persistence.ForRepeat, Listeners: listeners})
+		isListener := slices.ContainsFunc(listeners.Result().Alerted, func(l rules.Recipient) bool { return l.ID == r.me })
 		if rows := r.count(`SELECT count(*) FROM notification`); isListener != step.want || listeners.Result().MayPush != step.want ||
 			rows > 0 {
 			t.Errorf("%s: %d rows, and the listeners %+v", step.name, rows, listeners.Result())

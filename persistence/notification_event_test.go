@@ -190,7 +190,7 @@ func testNotifyGrowth(t *testing.T, s statistics) {
 		if read.rows > maxRowsPerUser*persistence.NoticeBatch {
 			t.Errorf("step %d read %v", step, read)
 		}
-		order = append(order, fmt.Sprint(n.Notice.Seq))
+		order = append(order, map[bool]string{true: "1", false: "2"}[n.Notice.Message == all.ID])
 		if step == 1 {
 			r.mention(2)
 		}

@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"slices"
 
 	"github.com/jackc/pgx/v5"
 
@@ -79,16 +80,12 @@ var (
 		WHERE f.id = $1 AND f.status = 'PENDING' AND coalesce(t.friend_request_notifications, true)
 			AND ` + acceptsPushes("u.id", "NULL::uuid", "NULL::uuid", "NULL::uuid"))
 
-	// selectCallRecipients returns the subscriptions of those members of the group $1 who would be notified of a direct
-	// message from the user $2.
+	// selectCallRecipients returns the subscriptions of the members of the group $1.
 	selectCallRecipients = query(`
 		SELECT ` + isGroupDM("$1") + `, ` + recipientColumns + `
-		FROM direct_message_group_member g JOIN app_user u ON u.id = g.user_id AND NOT u.banned AND u.leaving_at IS NULL
-		JOIN push_subscription s ON s.user_id = g.user_id
+		FROM direct_message_group_member g JOIN push_subscription s ON s.user_id = g.user_id
 		LEFT JOIN user_notification_settings t ON t.user_id = g.user_id
-		WHERE g.group_id = $1 AND g.user_id <> $2 AND coalesce(t.dm_notifications, true)
-			AND ` + acceptsPushes("g.user_id", "NULL::uuid", "NULL::uuid", "g.group_id") + `
-			AND NOT EXISTS (SELECT FROM user_block b WHERE b.blocker_id = g.user_id AND b.blocked_id = $2)`)
+		WHERE g.group_id = $1 AND ` + acceptsPushes("g.user_id", "NULL::uuid", "NULL::uuid", "NULL::uuid"))
 
 	selectRecipients = query(`
 		SELECT ` + recipientColumns + ` FROM push_subscription s LEFT JOIN user_notification_settings t ON t.user_id = s.user_id
@@ -167,9 +164,18 @@ type CallRecipient struct {
 	Recipient
 }
 
-// CallRecipients lists the browsers that may be notified when a user starts a call in a direct message group.
+// CallRecipients lists the browsers that may be notified when a user starts a call: those that a direct message would reach.
 func (db *DB) CallRecipients(ctx context.Context, group protocol.GroupID, caller protocol.UserID) ([]CallRecipient, error) {
-	return listRows(ctx, db, "list recipients of a call", scanStruct[CallRecipient], selectCallRecipients, group, caller)
+	list, err := listRows(ctx, db, "list recipients of a call", scanStruct[CallRecipient], selectCallRecipients, group)
+	if err != nil || len(list) == 0 {
+		return nil, err
+	}
+	asked := audience{Author: caller}
+	for i := range list {
+		asked.Users = append(asked.Users, list[i].Subscription.UserID)
+	}
+	isNotified, err := db.notifiedAs(ctx, protocol.NoticeDirectMessage, protocol.Place{Group: group}, asked)
+	return slices.DeleteFunc(list, func(r CallRecipient) bool { return !isNotified[r.Subscription.UserID] }), err
 }
 
 // FriendRequestRecipient is a browser to notify of a friend request.

@@ -3,10 +3,12 @@ package persistence
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -42,7 +44,7 @@ var (
 			SELECT n.id AS id, n.user_id AS user_id, n.type, n.channel_id, n.direct_message_group_id, c.community_id, c.name,
 				a.username, coalesce(` + nicknameOf("a.id", "c.community_id") + `, a.display_name) AS display_name,
 				m.spans, ` + describedExtra + ` AS extra, ` + attachmentList + ` AS files, n.created_at, m.id AS message_id,
-				m.parent_message_id, 0::bigint AS alert_seq, a.id AS author_id, a.avatar_file_id,
+				m.parent_message_id, ` + repliedUser + ` AS replied_id, 0::bigint AS alert_seq, a.id AS author_id, a.avatar_file_id,
 				(SELECT name FROM direct_message_group WHERE id = n.direct_message_group_id AND is_group) AS group_name
 			FROM notification n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
@@ -60,26 +62,23 @@ var (
 		LEFT JOIN user_notification_settings t ON t.user_id = n.user_id
 		WHERE ` + acceptsPushes("n.user_id", "n.community_id", "n.channel_id", "n.direct_message_group_id"))
 
-	// selectAlertDeliveries is selectDelivery for the alerts about the message $1, as far as they are unread. A retry has the
-	// subscriptions $2, and gives way to a later message.
+	// selectAlertDeliveries is selectDelivery for the members who may have an unread alert about the message $1. A retry has
+	// the subscriptions $2, and gives way to a later message.
 	selectAlertDeliveries = query(`
-		SELECT NULL::uuid, d.user_id, 'CHANNEL_MESSAGE', x.channel_id, NULL::uuid, x.community_id, x.name,
-			a.username, coalesce(` + nicknameOf("a.id", "x.community_id") + `, a.display_name), m.spans,
+		SELECT NULL::uuid, s.user_id, 'CHANNEL_MESSAGE', c.id, NULL::uuid, c.community_id, c.name,
+			a.username, coalesce(` + nicknameOf("a.id", "c.community_id") + `, a.display_name), m.spans,
 			` + describedExtra + `, ` + attachmentList + `, m.sent_at, m.id,
-			NULL::uuid, m.seq, a.id, a.avatar_file_id, NULL::text, false, ` + recipientColumns + `
+			NULL::uuid, NULL::uuid, m.seq, a.id, a.avatar_file_id, NULL::text, false, ` + recipientColumns + `
 		FROM message m
-		CROSS JOIN LATERAL (SELECT ` + channelTerms + ` FROM channel c WHERE c.id = m.channel_id AND c.deleted_at IS NULL
-			AND ` + isLiveCommunity("c.community_id") + ` AND ` + defaultLevelIn("c.community_id") + ` = 'all' OFFSET 0) AS x
+		CROSS JOIN LATERAL (SELECT id, community_id, name FROM channel c WHERE c.id = m.channel_id AND ` + defaultLevel + ` = 'all' OFFSET 0) AS c
 		CROSS JOIN LATERAL ` + senderOf("m.author_id", "m.id") + ` AS a
-		CROSS JOIN LATERAL (` + arguments{"$1": "m.id", "$5": "m.author_id"}.fill(decideTypes(`(
-			SELECT user_id FROM membership h WHERE community_id = $6
-				AND `+RowExists(`FROM push_subscription s WHERE s.user_id = h.user_id`)+`
-				AND NOT `+RowExists(`FROM read_receipt r WHERE r.user_id = h.user_id AND r.channel_id = $2 AND r.last_read_seq >= m.seq`)+`
-			OFFSET 0) AS batch`, "false")) + ` OFFSET 0) AS d
-		JOIN push_subscription s ON s.user_id = d.user_id AND coalesce(s.id = ANY ($2::uuid[]), true)
-		LEFT JOIN user_notification_settings t ON t.user_id = d.user_id
-		WHERE m.id = $1 AND m.deleted_at IS NULL AND d.type = '` + alertType + `'
-			AND ` + acceptsPushes("d.user_id", "x.community_id", "x.channel_id", "NULL::uuid") + `
+		JOIN membership member ON member.community_id = c.community_id
+		CROSS JOIN LATERAL (SELECT * FROM push_subscription
+			WHERE user_id = member.user_id AND coalesce(id = ANY ($2::uuid[]), true) OFFSET 0) AS s
+		LEFT JOIN user_notification_settings t ON t.user_id = s.user_id
+		WHERE m.id = $1 AND m.deleted_at IS NULL
+			AND NOT ` + RowExists(`FROM read_receipt r WHERE r.user_id = s.user_id AND r.channel_id = c.id AND r.last_read_seq >= m.seq`) + `
+			AND ` + acceptsPushes("s.user_id", "c.community_id", "c.id", "NULL::uuid") + `
 			AND ($2::uuid[] IS NULL OR NOT ` + RowExists(`FROM message later WHERE later.channel_id = m.channel_id AND later.seq > m.seq
 				AND later.parent_message_id IS NULL AND later.deleted_at IS NULL AND later.extra IS NULL`) + `)`)
 )
@@ -114,6 +113,7 @@ type Delivery struct {
 	At                protocol.Instant
 	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
 	Parent            *protocol.MessageID // of a reply in a thread
+	RepliedUser       *protocol.UserID    // see protocol.Message.RepliedUser
 	AlertSeq          int64               // of the message, if the notification is an alert
 	AuthorID          protocol.UserID
 	AuthorAvatar      *protocol.FileID
@@ -140,11 +140,16 @@ func (db *DB) AlertDeliveries(ctx context.Context, push AlertPush) (list []Deliv
 	b := &pgx.Batch{}
 	b.Queue(useGenericIndexPlan)
 	queueList(b, &list, scanStruct[Delivery], selectAlertDeliveries, push.Message, push.Subscriptions)
-	err = db.pool.SendBatch(ctx, b).Close()
+	if err := db.pool.SendBatch(ctx, b).Close(); err != nil || len(list) == 0 {
+		return nil, TranslateError(err, "read deliveries of alerts")
+	}
+	asked := audience{Author: list[0].AuthorID, Message: push.Message}
 	for i := range list {
 		list[i].ID = protocol.AlertID(push.Message, list[i].User)
+		asked.Users = append(asked.Users, list[i].User)
 	}
-	return list, TranslateError(err, "read deliveries of alerts")
+	isAlerted, err := db.notifiedAs(ctx, rules.Alert, protocol.InChannel(*list[0].Channel), asked)
+	return slices.DeleteFunc(list, func(d Delivery) bool { return !isAlerted[d.User] }), err
 }
 
 // Push identifies a delivery: a notification and the subscription that must receive it.

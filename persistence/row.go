@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"context"
 	"reflect"
 
 	"github.com/jackc/pgx/v5"
@@ -48,6 +49,9 @@ func SizeOf(r Row) int {
 type Statement struct {
 	Name string // for errors and logs
 	SQL  string
+	// Read, if set, gives the rows what Args needs from Postgres. It runs before each attempt of the transaction, which then holds no
+	// locks while it waits for this node. So it doesn't see the transaction's changes, but it gets all of its rows.
+	Read func(ctx context.Context, conn *pgx.Conn, rows, transaction []Row) error
 	// Args returns the arguments of one execution; rows is never empty. newStatement sets it to Columns by default.
 	Args func(rows []Row) []any
 	// Scan, if set, gives the rows their results. It runs before the commit, and again if the transaction is retried.

@@ -56,8 +56,8 @@ func TestMessagesAreFoundByIndex(t *testing.T) {
 	checked := 0
 	for location, sql := range declared.Queries() {
 		switch file, _, _ := strings.Cut(location, ":"); file {
-		case "message_row.go", "pin.go", "moderation_message.go", "thread.go", "notice.go", "notice_statement.go",
-			"reaction.go", "receipt.go", "purge.go", "unread.go":
+		case "message_row.go", "pin.go", "moderation_message.go", "thread.go", "notice.go", "notice_store.go",
+			"notice_candidate.go", "recipient.go", "reaction.go", "receipt.go", "purge.go", "unread.go":
 		default:
 			continue
 		}

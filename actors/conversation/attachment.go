@@ -53,7 +53,7 @@ func (s *State) addAttachment(t turn.Turn, req protocol.AddAttachment) (turn.Out
 		if len(files) > 0 { // some clients send the message before its files
 			withFile = func(c *automod.Content) { c.Files = append(slices.Clone(c.Files), files[0].Attachment) }
 		}
-		return s.countThenChange(t, e, &protocol.AttachmentAdd.Operation, withFile,
+		return s.countThenChange(t, e, &protocol.AttachmentAdd.Operation, withFile, nil, /* named */
 			func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
 				return s.attach(t, e, req, files, c)
 			})

@@ -34,9 +34,11 @@ func (s *State) screenLabel(t turn.Turn, label string) ([]turn.Message, error) {
 
 // screenEdit is screen for what an edit brings, so that the author of a message that is older than a rule can still
 // remove its files.
-func (s *State) screenEdit(t turn.Turn, old, edited *protocol.Message, req *protocol.EditMessage, c repeatCheck) ([]turn.Message, error) {
+func (s *State) screenEdit(t turn.Turn, old, edited *protocol.Message, req *protocol.EditMessage, content automod.Content) (
+	[]turn.Message, error,
+) {
 	isOld := func(a protocol.Attachment) bool { return hasFile(old, a.ID) }
-	content := automod.Content{Files: slices.DeleteFunc(slices.Clone(edited.Attachments), isOld), Repeats: c.answer, Print: c.print}
+	content.Files = slices.DeleteFunc(slices.Clone(edited.Attachments), isOld)
 	if req.Spans != nil {
 		content.Spans = rules.OwnSpans(edited)
 	}

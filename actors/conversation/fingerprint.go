@@ -117,8 +117,9 @@ func (s *State) addRepeats(content *automod.Content, id protocol.MessageID, c re
 	}
 }
 
-// countThenChange compares a message again with the content that an edit or a file gives it, and then calls change.
-func (s *State) countThenChange(t turn.Turn, e *entry, op *protocol.Operation, content func(*automod.Content),
+// countThenChange compares a message again with the content that an edit or a file gives it, and then calls change. named has the
+// users whom the change notifies.
+func (s *State) countThenChange(t turn.Turn, e *entry, op *protocol.Operation, content func(*automod.Content), named []protocol.UserID,
 	change func(turn.Turn, *entry, repeatCheck) (turn.Outcome, error),
 ) (turn.Outcome, error) {
 	check, author := s.newRepeatCheck(t), t.Caller.UserID
@@ -127,12 +128,18 @@ func (s *State) countThenChange(t turn.Turn, e *entry, op *protocol.Operation, c
 	}
 	changed, id := automod.ContentOf(e.msg), e.msg.ID
 	content(&changed)
+	for _, user := range named[:min(len(named), maxPings)] {
+		check.pings.List = append(check.pings.List, protocol.Ping{User: user, WroteAt: s.recentSends.lastOf(user)})
+		check.pings.HasMention = true
+	}
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: id}, caller: t.Caller, needs: op.Permission,
 		load: func(ctx context.Context) error {
 			check.print = automod.Fingerprint(&changed)
 			s.storage.askForRepeats(ctx, &check, author, id)
-			check.answer.Pings = 0 // it notifies no one
+			if len(named) == 0 {
+				check.answer.Pings = 0
+			}
 			return nil
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) {

@@ -41,10 +41,14 @@ func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome
 	return s.withMessageAndEmoji(t, req.ID, fileIDs, &emoji, protocol.MessageEdit.Permission,
 		func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
 			var withText func(*automod.Content)
-			if req.Spans != nil {
-				withText = func(c *automod.Content) { c.Spans, _ = rules.NewSpans(req.ID, *req.Spans) } // edit reports the error
+			var named []protocol.UserID
+			if req.Spans != nil && e != nil {
+				edited := *e.msg
+				edited.Spans, _ = rules.NewSpans(req.ID, *req.Spans) // edit reports the error
+				withText = func(c *automod.Content) { c.Spans = edited.Spans }
+				named = rules.NamedByEdit(t.Caller, &edited, e.everNamed(), t.Now)
 			}
-			return s.countThenChange(t, e, &protocol.MessageEdit.Operation, withText,
+			return s.countThenChange(t, e, &protocol.MessageEdit.Operation, withText, named,
 				func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
 					return s.edit(t, e, req, files, &emoji, c)
 				})
@@ -88,13 +92,21 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	actions, err := s.screenEdit(t, e.msg, &edited, &req, c)
+	earlier := e.everNamed()
+	named := rules.NamedByEdit(t.Caller, &edited, earlier, t.Now)
+	everNamed := slices.Concat(earlier, named)
+	content := automod.Content{Repeats: c.answer, Print: c.print}
+	if len(named) > 0 {
+		content.AlsoMentioned = earlier
+	}
+	actions, err := s.screenEdit(t, e.msg, &edited, &req, content)
 	if err != nil {
 		return turn.RefuseAfter(actions, err)
 	}
 	rows = append(rows, attachmentRows...)
 	if len(rows) > 0 {
 		s.replaceMessage(e, &edited, e.reactions)
+		e.namedBefore = everNamed
 	}
 	out := turn.Outcome{
 		Reply: e.msg, Rows: rows, ReplyWhenStored: true, MessagesWhenStored: actions,
@@ -102,10 +114,21 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		Events:    s.updateEvents(t, e), // even if the request changes nothing
 		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(edited.ID) },
 	}
+	if len(named) > 0 {
+		s.notifyOfEdit(t, e.msg, named, &out)
+	}
 	if req.Spans != nil || req.Rich != nil {
 		s.requestPreviews(t, e.msg, &out)
 	}
 	return out, nil
+}
+
+// everNamed returns the users whom the message names, or has named before an edit.
+func (e *entry) everNamed() []protocol.UserID {
+	if e.namedBefore != nil {
+		return e.namedBefore
+	}
+	return rules.NamedIn(e.msg)
 }
 
 // editText changes the text of a person's message, which already has its new attachments, unless spans is nil. It returns

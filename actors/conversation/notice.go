@@ -1,15 +1,17 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A message notifies in one of three ways:
+// rules.Notification decides whom a message notifies. The conversation only chooses the cheapest way to ask it:
 //
 //   - A plain message in a channel alerts the listeners in memory, and costs Postgres nothing.
 //   - A NotifyRow makes the notifications of a few users in the message's transaction, and the conversation publishes them.
@@ -30,31 +32,48 @@ func (s *State) notify(t turn.Turn, m *protocol.Message, out *turn.Outcome) {
 		return
 	}
 	if mentionsCrowd(m) {
-		s.notified.ofEveryone, s.notified.ofUser = m.Seq, nil
-		out.Rows, out.OnStored = append(out.Rows, &persistence.NoticeRow{Message: m.ID}), s.storage.wakeNotice
+		s.notified.addEveryone(m.Seq)
+		out.Rows = append(out.Rows, &persistence.NoticeRow{Message: m.ID})
+		out.OnStored = s.storage.wakeNotice
 		return
 	}
-	listeners := s.listenersFor(t, m, out)
+	named := rules.NamedIn(m)
+	s.notified.addNamed(named, m.Seq)
+	listeners := s.listenersFor(t, m)
 	known := listeners.Result()
-	mayNotifyUnnamed := known == nil || known.IsIncomplete || len(known.Chosen) > 0
-	if mayNotifyUnnamed {
+	mayStoreForUnnamed := known == nil || known.IsIncomplete || len(known.Chosen) > 0
+	if mayStoreForUnnamed {
 		s.notified.ofLevelAll = m.Seq
 	}
-	namesUsers := s.notified.addNamed(m)
-	isPlain := !namesUsers && m.Extra == nil && m.ParentMessageID == nil && t.Caller.Profile != nil
-	row := &persistence.NotifyRow{Message: m.ID, In: s.place, Listeners: known}
-	switch {
-	case !mayNotifyUnnamed && !namesUsers && len(known.Alerted) == 0:
+	mayStore := mayStoreForUnnamed || len(named) > 0 || known.MayPush
+	if !mayStore && len(known.Alerted) == 0 {
 		return
-	case isPlain && !mayNotifyUnnamed && !known.MayPush:
-		row.Result.Notice = s.plainNotice(m, t.Caller.Profile.Author, &known.ChannelName)
-	case isPlain && s.channel == nil && len(s.rules.Members()) <= persistence.MaxNotifiedAtOnce:
-		row.IsPlainDM, row.Result.Notice = true, s.plainNotice(m, t.Caller.Profile.Author, nil)
-		fallthrough
-	default:
+	}
+	row := &persistence.NotifyRow{Notice: s.noticeOf(m, named), Members: s.rules.Members(), Listeners: listeners}
+	if mayStore {
 		out.Rows = append(out.Rows, row)
 	}
-	out.OnStored = func() { s.storage.announce(&row.Result, listeners.Result(), 0) }
+	if m.Extra == nil && m.ParentMessageID == nil && t.Caller.Profile != nil {
+		s.addDetails(row, m, t.Caller.Profile.Author)
+	} else {
+		out.Rows = append(out.Rows, &persistence.NoticeDetailsRow{Of: row})
+	}
+	out.OnStored = func() { s.storage.announce(row, 0) }
+}
+
+// notifyOfEdit adds to out what notifies the users whom an edit has named.
+func (s *State) notifyOfEdit(t turn.Turn, m *protocol.Message, named []protocol.UserID, out *turn.Outcome) {
+	s.notified.addNamed(named, s.lastSeq+1) // they may have read all messages
+	row := &persistence.NotifyRow{Notice: s.noticeOf(m, named), Purpose: persistence.ForEdit}
+	row.Notice.SentAt = t.Now
+	out.Rows = append(out.Rows, row, &persistence.NoticeDetailsRow{Of: row})
+	earlier := out.OnStored
+	out.OnStored = func() {
+		s.storage.announce(row, 0)
+		if earlier != nil {
+			earlier()
+		}
+	}
 }
 
 // mentionsCrowd reports whether a message in a channel mentions a mention group, a role, @here or @channel.
@@ -64,17 +83,17 @@ func mentionsCrowd(m *protocol.Message) bool {
 	})
 }
 
-// listenersFor returns nil in a group or a thread. If the listeners are unknown, it reads them with the rows of out.
-func (s *State) listenersFor(t turn.Turn, m *protocol.Message, out *turn.Outcome) *persistence.ListenersRow {
+// listenersFor returns nil in a group or a thread.
+func (s *State) listenersFor(t turn.Turn, m *protocol.Message) *persistence.ChannelListeners {
 	if s.channel == nil || m.ParentMessageID != nil {
 		return nil
 	}
 	if s.listeners == nil || t.Now >= s.listenersUntil {
-		s.listeners, s.listenersUntil = &persistence.ListenersRow{Channel: s.place.Channel}, t.Now
+		s.listeners = &persistence.ChannelListeners{Channel: s.place.Channel}
+		s.listenersUntil = t.Now
 		if s.rules.FollowsAccess() {
 			s.listenersUntil += listenersKeptFor
 		}
-		out.Rows = append(out.Rows, s.listeners)
 	}
 	return s.listeners
 }
@@ -87,60 +106,63 @@ func (s *State) outdateListeners(turn.Turn, *protocol.ListenersChanged) (turn.Ou
 	return turn.Outcome{}, nil
 }
 
-// plainNotice returns what Postgres would say about a message without mentions or an Extra.
-func (s *State) plainNotice(m *protocol.Message, author protocol.Author, channelName *string) persistence.Notice {
-	n := persistence.Notice{
-		Message: m.ID, In: s.place, Author: m.AuthorID, SentAt: m.SentAt, Spans: protocol.AppendSpans(nil, m.Spans), Files: m.Attachments,
-		Community: s.rules.Community(), ChannelName: channelName, AuthorProfile: author,
+func (s *State) noticeOf(m *protocol.Message, named []protocol.UserID) persistence.Notice {
+	return persistence.Notice{
+		Message: m.ID, In: s.place, Parent: m.ParentMessageID, Author: m.AuthorID, SentAt: m.SentAt, MentionedUsers: named,
 	}
+}
+
+// addDetails spares Postgres the NoticeDetailsRow of a message without a parent or an Extra.
+func (s *State) addDetails(row *persistence.NotifyRow, m *protocol.Message, author protocol.Author) {
+	n := &row.Notice
+	n.Spans = protocol.AppendSpans(nil, m.Spans)
+	n.Files = m.Attachments
+	n.Community = s.rules.Community()
+	n.RepliedUser = m.RepliedUser()
+	n.AuthorProfile = author
 	if member := s.rules.MemberOf(author.ID); member != nil && member.Nickname != "" {
 		n.AuthorNickname = new(member.Nickname)
 	}
-	return n
+	row.Details = n
 }
 
 // announce runs after the commit, on a goroutine of the writer. For age, see protocol.AddedNotifications.
-func (st *storage) announce(result *persistence.Notified, listeners *persistence.Listeners, age time.Duration) {
-	if result.IsDeferred && st.wakeNotice != nil {
+func (st *storage) announce(row *persistence.NotifyRow, age time.Duration) {
+	if row.IsDeferred && st.wakeNotice != nil {
 		st.wakeNotice()
 	}
-	st.db.AnnounceJobs(result.Queues...)
-	items := result.Items(listeners)
-	if len(items) == 0 {
-		return
-	}
-	added, err := result.Notice.Event(items, result.Notice.SentAt)
+	st.db.AnnounceJobs(row.Queues...)
+	added, err := row.Event()
 	if err != nil {
 		st.log.Error("cannot encode notifications; clients show them only after a reload", "error", err)
-		return
+	} else if added != nil {
+		added.Age = age
+		st.publishNotifications(added)
 	}
-	added.Age = age
-	st.publishNotifications(added)
 }
 
 // repeatNotifications publishes what the previous activation may have stored just before it crashed.
 func (s *State) repeatNotifications(t turn.Turn) (out turn.Outcome) {
-	var announcements []func()
+	var repeated []*persistence.NotifyRow
+	var listeners *persistence.ChannelListeners
 	for _, sent := range s.recentSends.list[max(0, len(s.recentSends.list)-maxRepeated):] {
 		if t.Now-sent.at > repeatedPeriod {
 			continue
 		}
-		var listeners *persistence.ListenersRow
-		if e := s.byID[sent.id]; e != nil && !mentionsCrowd(e.msg) && !isAnnouncement(e.msg) &&
-			(e.msg.Extra == nil || !e.msg.Extra.Silent) {
-			if listeners = s.listeners; listeners == nil {
-				listeners = s.listenersFor(t, e.msg, &out)
+		row := &persistence.NotifyRow{Notice: persistence.Notice{Message: sent.id, In: s.place, SentAt: sent.at}, Purpose: persistence.ForRepeat}
+		if e := s.byID[sent.id]; e != nil && !mentionsCrowd(e.msg) && !isAnnouncement(e.msg) && (e.msg.Extra == nil || !e.msg.Extra.Silent) {
+			row.Notice = s.noticeOf(e.msg, rules.NamedIn(e.msg))
+			if e.msg.ParentMessageID == nil {
+				listeners = cmp.Or(listeners, s.listenersFor(t, e.msg))
+				row.Listeners = listeners
 			}
 		}
-		row := &persistence.NotifyRow{Message: sent.id, In: s.place, Listeners: &persistence.Listeners{}, IsRepeat: true}
-		out.Rows = append(out.Rows, row)
-		announcements = append(announcements, func() {
-			s.storage.announce(&row.Result, listeners.Result(), max(time.Since(sent.at.Time()), time.Millisecond))
-		})
+		out.Rows = append(out.Rows, row, &persistence.NoticeDetailsRow{Of: row})
+		repeated = append(repeated, row)
 	}
 	out.OnStored = func() {
-		for _, announce := range announcements {
-			announce()
+		for _, row := range repeated {
+			s.storage.announce(row, max(time.Since(row.Notice.SentAt.Time()), time.Millisecond))
 		}
 	}
 	return out

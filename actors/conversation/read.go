@@ -70,27 +70,24 @@ type notifiedSeqs struct {
 	readBy     map[protocol.UserID]int64 // up to where a user's notifications have been marked as read, or soon will be
 }
 
-// addNamed records the users whom a message mentions or replies to, and reports whether there are any.
-func (n *notifiedSeqs) addNamed(m *protocol.Message) (hasAny bool) {
-	hasAny = n.addUser(m.RepliedUser(), m.Seq) || m.ReplyNotifies
-	for i := range m.Spans {
-		hasAny = n.addUser(m.Spans[i].UserID, m.Seq) || hasAny
-	}
-	return hasAny
+// addEveryone records that a message may notify anyone.
+func (n *notifiedSeqs) addEveryone(seq int64) {
+	n.ofEveryone = seq
+	n.ofUser = nil
 }
 
-// addUser records that a message notifies a user, and returns false if that is nil.
-func (n *notifiedSeqs) addUser(user *protocol.UserID, seq int64) bool {
-	switch {
-	case user == nil:
-	case len(n.ofUser) >= maxMentioned:
-		n.ofEveryone, n.ofUser = seq, nil
-	case n.ofUser == nil:
-		n.ofUser = map[protocol.UserID]int64{*user: seq}
-	default:
-		n.ofUser[*user] = seq
+// addNamed records that a message notifies some users.
+func (n *notifiedSeqs) addNamed(users []protocol.UserID, seq int64) {
+	if len(n.ofUser)+len(users) > maxMentioned {
+		n.addEveryone(seq)
+		return
 	}
-	return user != nil
+	for _, user := range users {
+		if n.ofUser == nil {
+			n.ofUser = map[protocol.UserID]int64{}
+		}
+		n.ofUser[user] = seq
+	}
 }
 
 // markRead records that a user has read up to a seq, and reports whether the user may have had unread notifications.

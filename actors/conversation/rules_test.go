@@ -112,7 +112,8 @@ func (r *testRules) Community() protocol.CommunityID { return r.community }
 func stateWithoutDB() *State {
 	st := storage{pageCache: new(persistence.DB).NewCachedPages()}
 	s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{}, st)
-	s.listeners, s.listenersUntil = &persistence.ListenersRow{}, 1<<50
+	s.listeners = &persistence.ChannelListeners{}
+	s.listenersUntil = 1 << 50
 	s.listeners.Found.Store(&persistence.Listeners{})
 	return s
 }

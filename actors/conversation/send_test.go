@@ -37,7 +37,7 @@ func TestSend(t *testing.T) {
 		t.Errorf("messages to other actors: %+v", conv.messages)
 	}
 	rows := outcomes[0].Rows
-	if notice, ok := rows[2].(*persistence.NotifyRow); len(rows) != 3 || !ok || notice.Message != m.ID || outcomes[0].OnRefused == nil {
+	if row, ok := rows[1].(*persistence.NotifyRow); !ok || row.Notice.Message != m.ID || outcomes[0].OnRefused == nil {
 		t.Errorf("rows %v", rows)
 	}
 	conv.flush()

@@ -49,7 +49,7 @@ type State struct {
 	notified        notifiedSeqs
 	notifiedSenders []protocol.UserID // those in pendingReceipts who may have unread notifications
 
-	listeners      *persistence.ListenersRow // nil: unknown
+	listeners      *persistence.ChannelListeners // nil: unknown
 	listenersUntil protocol.Instant
 
 	lastUpload map[protocol.MessageID]protocol.Instant // time of the latest upload, for messages that expect more files
@@ -72,6 +72,7 @@ type entry struct {
 	reactions     []protocol.Reacted // one per user and emoji, oldest first; msg groups them by emoji
 	reactionIndex reactionIndex      // nil until it is needed
 	cachedPayload []byte             // result of payload; nil until it is needed
+	namedBefore   []protocol.UserID  // see everNamed; nil until it is edited
 	isRecent      bool               // in State.recent, otherwise in State.notRecent
 }
 

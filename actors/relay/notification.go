@@ -42,7 +42,7 @@ func (f *front) repeatNotification(m *protocol.AddedNotifications, i int) {
 			wasConnected = wasConnected || sub.subscribedAt < madeAt
 		})
 		if wasConnected {
-			s.root.Send(s.front, &protocol.AddedNotifications{Tail: m.Tail, Items: m.Items[i : i+1]})
+			s.root.Send(s.front, &protocol.AddedNotifications{Tail: m.Tail, Items: m.Items[i : i+1], RepliedUser: m.RepliedUser})
 		}
 	}})
 }

@@ -61,7 +61,7 @@ var layers = []struct {
 	{"actors/importer", []string{"actors/importer", "actors/rules", "actors/service/sso", "persistence", "protocol"}},
 	{"actors/", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"cluster", []string{"cluster/workers", "protocol"}},
-	{"persistence", []string{"persistence", "protocol"}},
+	{"persistence", []string{"actors/rules", "persistence", "protocol"}},
 	{"protocol", []string{"protocol"}},
 }
 

@@ -35,19 +35,43 @@ type laneConn struct {
 	buffer []byte // has the arguments of the transaction that is being sent; reused
 }
 
-// run stores the whole transaction in one round trip, or returns an error after the timeout.
+// run stores the whole transaction, or returns an error after the timeout.
 func (c *laneConn) run(ctx context.Context, t transaction, timeout time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if err := c.open(ctx); err != nil {
 		return err
 	}
-	err := c.send(ctx, t)
+	err := c.read(ctx, t)
+	if err == nil {
+		err = c.send(ctx, t)
+	}
 	if conn := c.conn.Conn(); conn.IsClosed() || isConnectionUnusable(err) {
 		c.lost = append(c.lost, persistence.BackendOf(conn))
 		c.close()
 	}
 	return err
+}
+
+// read calls each Statement.Read, and renews the arguments of its execution.
+func (c *laneConn) read(ctx context.Context, t transaction) (err error) {
+	defer panics.Recover(&err)
+	var all []persistence.Row
+	for i, e := range t.executions {
+		if e.statement.Read == nil {
+			continue
+		}
+		if all == nil {
+			for _, other := range t.executions {
+				all = append(all, other.rows...)
+			}
+		}
+		if err := e.statement.Read(ctx, c.conn.Conn(), e.rows, all); err != nil {
+			return fmt.Errorf("%s: %w", e.statement.Name, err)
+		}
+		t.args[i] = e.statement.Args(e.rows)
+	}
+	return nil
 }
 
 // send runs the lease check and the executions as one pipeline, which Postgres commits as a whole without BEGIN. It encodes

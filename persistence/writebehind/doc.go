@@ -10,7 +10,7 @@
 //     a thousand INSERTs. Each statement has a stage. An actor's inserts (stage 1 and up) may be reordered by stage;
 //     rows of stage 0 keep their place. Two rows with the same key need two executions.
 //  4. The lane sends one transaction in one round trip: the check of the actors' leases, with a persistence.Stamp
-//     if a user waits, and the executions.
+//     if a user waits, and the executions. Statements that need facts from Postgres read them before.
 //  5. Each Write.Done receives its result.
 //
 // # What can go wrong

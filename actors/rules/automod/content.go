@@ -19,6 +19,8 @@ type Content struct {
 	Label string   // a plain text that is no message: the name of a member, or a reaction
 	Texts []string // those of a scheduled event, which clients show as Markdown or as typed
 
+	AlsoMentioned []protocol.UserID // before an edit that notifies others
+
 	Repeats protocol.Repeats // zero: not counted
 	Print   Print            // by which they were counted
 }
@@ -190,6 +192,9 @@ func (c *Content) mentionCount() int {
 		return 0
 	}
 	distinct := map[protocol.AnyID]bool{}
+	for _, user := range c.AlsoMentioned {
+		distinct[protocol.AnyID(user)] = true
+	}
 	for i := range c.Spans {
 		s := &c.Spans[i]
 		for _, id := range [...]*protocol.AnyID{(*protocol.AnyID)(s.UserID), (*protocol.AnyID)(s.RoleID), s.AliasID} {

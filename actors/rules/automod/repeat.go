@@ -6,6 +6,7 @@ import (
 
 	"github.com/hashicorp/golang-lru/v2/simplelru"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -29,9 +30,18 @@ type Repeats struct {
 
 type sighting struct {
 	*protocol.MessageSeen
-	at  protocol.Instant
-	act protocol.AnyID // that has removed it
+	at        protocol.Instant
+	act       *floodAct // nil: AutoMod hasn't acted on it
+	isRemoved bool
 }
+
+// floodAct is what AutoMod does about one flood: it removes the copies and times out the author, in either order.
+type floodAct struct {
+	id         protocol.AnyID
+	hasTimeout bool
+}
+
+func newFloodAct() *floodAct { return &floodAct{id: protocol.NewID[protocol.AnyID]()} }
 
 func haveAnyInCommon(a, b []uint64) bool {
 	return slices.ContainsFunc(a, func(hash uint64) bool { return slices.Contains(b, hash) })
@@ -47,10 +57,10 @@ func (r *Repeats) Add(m *protocol.MessageSeen, now protocol.Instant) protocol.Re
 	}
 	seen, _ := r.byAuthor.Get(m.Author)
 	seen = slices.DeleteFunc(seen, func(s sighting) bool {
-		if s.Message == m.Message && len(m.Pings) == 0 { // an edit or a file
-			m.Pings = s.Pings
+		if s.Message == m.Message { // an edit or a file
+			m.Pings = rules.Distinct(slices.Concat(s.Pings, m.Pings))
 		}
-		isSettled := s.IsPlain && len(s.Pings) == 0 || !s.act.IsZero() // a moderator may have pardoned the author
+		isSettled := s.IsPlain && len(s.Pings) == 0 || s.isRemoved // a moderator may have pardoned the author
 		return now-s.at >= floodWindow || isSettled && now-s.at >= burstWindow || s.Message == m.Message
 	})
 	seen = append(seen[max(0, len(seen)+1-maxSightings):], sighting{MessageSeen: m, at: now})
@@ -125,29 +135,57 @@ func pingsOf(seen []sighting, last int) (weight int, indexes []int) {
 // TakeCopies returns the IDs of what has led up to the author's latest message with this fingerprint, including those of refused
 // attempts, unless an earlier call has returned them. All calls about one flood return the same act.
 func (r *Repeats) TakeCopies(author protocol.UserID, fingerprint uint64) (map[protocol.ChannelID][]protocol.MessageID, protocol.AnyID) {
-	taken, act := map[protocol.ChannelID][]protocol.MessageID{}, protocol.NewID[protocol.AnyID]()
-	if r.byAuthor == nil {
-		return taken, act
-	}
-	seen, _ := r.byAuthor.Peek(author)
+	taken := map[protocol.ChannelID][]protocol.MessageID{}
+	act := newFloodAct()
+	seen := r.of(author)
 	last := len(seen) - 1
 	for last >= 0 && seen[last].Fingerprint != fingerprint {
 		last--
 	}
 	if last < 0 {
-		return taken, act
+		return taken, act.id
 	}
 	_, _, flood := copiesOf(seen, last)
 	if weight, pings := pingsOf(seen, last); weight > len(flood) {
 		flood = pings
 	}
-	if i := slices.IndexFunc(flood, func(i int) bool { return !seen[i].act.IsZero() }); i >= 0 {
-		act = seen[flood[i]].act
+	for _, i := range flood {
+		act = cmp.Or(seen[i].act, act)
 	}
 	for _, i := range flood {
-		if s := &seen[i]; s.act.IsZero() && len(taken[s.Channel]) < protocol.MaxErased {
-			s.act, taken[s.Channel] = act, append(taken[s.Channel], s.Message)
+		if s := &seen[i]; !s.isRemoved && len(taken[s.Channel]) < protocol.MaxErased {
+			s.act = act
+			s.isRemoved = true
+			taken[s.Channel] = append(taken[s.Channel], s.Message)
 		}
 	}
-	return taken, act
+	return taken, act.id
+}
+
+// ActOfTimeout returns the act of a timeout for the author's latest message. TakeCopies returns the same for that message's flood.
+func (r *Repeats) ActOfTimeout(author protocol.UserID) protocol.AnyID {
+	seen := r.of(author)
+	if len(seen) == 0 {
+		return newFloodAct().id
+	}
+	latest := &seen[len(seen)-1]
+	if latest.act == nil || latest.act.hasTimeout {
+		latest.act = newFloodAct()
+	}
+	latest.act.hasTimeout = true
+	return latest.act.id
+}
+
+// Forget lets an author whom a moderator has pardoned start anew.
+func (r *Repeats) Forget(author protocol.UserID) {
+	if r.byAuthor != nil {
+		r.byAuthor.Remove(author)
+	}
+}
+
+func (r *Repeats) of(author protocol.UserID) (seen []sighting) {
+	if r.byAuthor != nil {
+		seen, _ = r.byAuthor.Peek(author)
+	}
+	return seen
 }

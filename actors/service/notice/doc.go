@@ -24,8 +24,8 @@
 //
 // # What it does not do
 //
-// It does not decide who is notified, or who may read a message. SQL of package persistence does, and a test compares
-// it with notificationType (rule_test.go). Package push sends the web push messages.
+// It does not decide who is notified: rules.Notification does, from facts that package persistence reads. Package push sends the
+// web push messages.
 //
 // # Decisions
 //

@@ -7,13 +7,12 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// tag is the type parameter of the ids in this file.
 
 func newID() protocol.AnyID { return protocol.NewID[protocol.AnyID]() }
 
@@ -206,26 +205,31 @@ func (c *crowd) notifyAll() (items []protocol.AddedNotification, steps int) {
 	}
 }
 
-// wanted returns the type of notification that notificationType wants for a person; empty: none.
+// wanted returns what the rule decides about a person.
 func (m testMessage) wanted(p person, author protocol.AnyID) string {
-	r := recipient{
-		IsAuthor: p.id == author, BlocksAuthor: p.blocks, Subscribed: p.subscribed, WantsDirect: p.dms, Level: "mentions",
-		IsMentioned: p.named && (m.users || m.alias && !m.group || m.special == "here" && !m.group) || m.special == "channel" && !m.group,
-		MayRead:     p.access == "ok" || p.access == "uninvited" && !m.private || p.access == "mute" && m.private,
+	user := protocol.UserID(p.id)
+	sent := rules.SentMessage{
+		Author: protocol.UserID(author), IsDirect: m.group, IsInThread: m.reply, MentionsEveryone: m.special == "channel",
+		Here: map[protocol.UserID]bool{user: p.named && m.special == "here"},
+	}
+	if p.named && m.users {
+		sent.Named = append(sent.Named, user)
+	}
+	r := rules.Recipient{
+		ID: user, IsActive: true, FollowsThread: m.reply && p.subscribed, RefusesDirectMessages: !p.dms,
+		HasMentionedRole: p.named && m.alias, ChannelLevel: p.channels, AccountLevel: p.general,
+		CanRead: p.access == "ok" || p.access == "uninvited" && !m.private || p.access == "mute" && m.private,
 	}
 	if m.group {
-		r.MayRead = p.access != "uninvited"
+		r.CanRead = p.access != "uninvited"
 	}
-	for _, level := range []string{p.general, p.channels} {
-		if level != "" {
-			r.Level = level
-		}
+	if p.blocks {
+		r.Blocked = append(r.Blocked, sent.Author)
 	}
-	return notificationType(messageFacts{Direct: m.group, Reply: m.reply}, r)
+	return rules.Notification(&sent, &r)
 }
 
-// TestNotifyByTheRule sends every kind of message to every person. SQL must create the notifications that
-// notificationType wants.
+// TestNotifyByTheRule sends every kind of message to every person. Postgres must give the rule the right candidates and facts.
 func TestNotifyByTheRule(t *testing.T) {
 	t.Parallel()
 	c := newCrowd(t)
