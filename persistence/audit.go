@@ -78,6 +78,26 @@ func AuditOf(ctx context.Context) *protocol.AuditRecord {
 	return r
 }
 
+// actOf returns the ID of the act that a context records. Everything that the act causes carries it.
+func actOf(ctx context.Context) protocol.AnyID {
+	if record := AuditOf(ctx); record != nil {
+		return record.ID
+	}
+	return protocol.NewID[protocol.AnyID]()
+}
+
+// insertActParts skips users who are banned permanently, so that repeating a ban logs nothing. It must run before putBans.
+var insertActParts = query(`
+	INSERT INTO audit_entry (id, act_id, community_id, kind, source, actor_id, user_id, had_user, reason, changes)
+	SELECT gen_random_uuid(), $1, $2, $3, 'USER', $4, target, true, nullif($6, ''), $7::json FROM unnest($5::uuid[]) AS target
+	WHERE NOT EXISTS (SELECT FROM community_ban WHERE community_id = $2 AND user_id = target AND active AND expires_at IS NULL)`)
+
+// queueActParts logs r for each of the users whom an act affects, if its own entry doesn't name them. They are undone with the act.
+func queueActParts(ctx context.Context, b *pgx.Batch, r *protocol.AuditRecord, users []protocol.UserID) {
+	row := NewAuditRow(r)
+	b.Queue(insertActParts, actOf(ctx), r.Community, r.Kind, r.Actor, users, row.Reason, row.Changes)
+}
+
 // audited runs change, and stores a record of it in the same transaction. r may be nil.
 func audited(ctx context.Context, tx pgx.Tx, r *protocol.AuditRecord, change func(pgx.Tx) error) error {
 	if r == nil {

@@ -31,28 +31,6 @@ func (q AuditQuery) args(further ...any) []any {
 	return append([]any{q.Reader.UserID, q.Grant.Listed, q.Reader.Owner, q.Grant.Readable, q.Grant.ListsAll, q.Community}, further...)
 }
 
-// moderationAsAudit selects the columns of audit_entry for the entry l of the moderation log, with its message m. Imported
-// metadata can be anything.
-const moderationAsAudit = `
-	SELECT l.id, l.community_id, l.created_at, CASE l.action
-			WHEN 'BAN_USER' THEN 'moderation.ban' WHEN 'UNBAN_USER' THEN 'moderation.unban' WHEN 'KICK_USER' THEN 'moderation.kick'
-			WHEN 'TIMEOUT_USER' THEN CASE WHEN l.metadata ? 'voiceMute' THEN 'voice.mute' ELSE 'moderation.timeout' END
-			WHEN 'REMOVE_TIMEOUT' THEN CASE WHEN l.metadata ? 'voiceMute' THEN 'moderation.unmute' ELSE 'moderation.removeTimeout' END
-			WHEN 'PIN_MESSAGE' THEN 'message.pin' WHEN 'UNPIN_MESSAGE' THEN 'message.unpin'
-			ELSE CASE WHEN l.metadata ? 'reactionCount' THEN 'reaction.clear' WHEN l.metadata ? 'messageCount' THEN 'message.removeMany'
-				ELSE 'message.remove' END END AS kind,
-		'USER' AS source, l.moderator_id AS actor_id, coalesce(l.target_user_id, m.author_id) AS user_id,
-		l.action NOT LIKE '%MESSAGE' AS had_user, coalesce(m.channel_id, l.channel_id) AS channel_id,
-		coalesce(l.was_private, l.action LIKE '%MESSAGE') AS was_private, l.target_message_id AS target_id,
-		NULL AS target_name, l.reason,
-		(SELECT coalesce(jsonb_agg(jsonb_build_object('field', field, 'after', l.metadata -> field)), '[]')
-			FROM unnest(ARRAY['durationSeconds', 'expiresAt', 'deleteMessageSeconds', 'messageCount', 'reactionCount']) AS field
-			WHERE jsonb_typeof(l.metadata -> field) IN ('number', 'string')) AS changes`
-
-// unauditedModeration has the entries that only the moderation log has.
-const unauditedModeration = `(` + moderationAsAudit + `
-	FROM moderation_log l LEFT JOIN message m ON m.id = l.target_message_id WHERE NOT l.audited)`
-
 // isHiddenEntry is an SQL condition about the entry e, with the arguments of AuditQuery.args. A channel's settings are
 // for those who list it, and what happens inside is for its readers. The deletion of a private channel reveals nothing.
 // An old or imported entry about a message can lack its channel, which then counts as private and deleted.
@@ -72,17 +50,16 @@ const auditColumns = `e.id, e.created_at, e.kind, e.source, e.actor_id, ` + isHi
 	e.channel_id, e.target_id, e.target_name, e.reason, e.changes, (extract(epoch FROM e.created_at) * 1000000)::bigint`
 
 // auditPage selects storedAuditEntry rows. The filter by user skips hidden entries, or it would reveal whom they are about.
-func auditPage(table, inLog string) string {
-	return `(SELECT ` + auditColumns + ` FROM ` + table + ` AS e
+func auditPage(inLog string) string {
+	return query(`SELECT ` + auditColumns + ` FROM audit_entry e
 		WHERE ` + inLog + ` AND ($7::uuid IS NULL OR e.actor_id = $7) AND ($8::uuid IS NULL OR e.user_id = $8 AND NOT ` + isHiddenEntry + `)
 			AND ($9::text[] IS NULL OR e.kind = ANY ($9)) AND ($11::uuid IS NULL OR (e.created_at, e.id) < ($10::timestamptz, $11))
-		ORDER BY e.created_at DESC, e.id DESC LIMIT $12)`
+		ORDER BY e.created_at DESC, e.id DESC LIMIT $12`)
 }
 
 var (
-	selectServerAudit    = query(auditPage("audit_entry", "e.community_id IS NULL AND $6::uuid IS NULL"))
-	selectCommunityAudit = query(auditPage("audit_entry", "e.community_id = $6") + ` UNION ALL ` +
-		auditPage(unauditedModeration, "e.community_id = $6") + ` ORDER BY 2 DESC, 1 DESC LIMIT $12`)
+	selectServerAudit    = auditPage("e.community_id IS NULL AND $6::uuid IS NULL")
+	selectCommunityAudit = auditPage("e.community_id = $6")
 
 	// planForArguments lets Postgres choose the index that fits the filters in use.
 	planForArguments = query(`SELECT set_config('plan_cache_mode', 'force_custom_plan', true)`)

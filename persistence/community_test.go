@@ -114,7 +114,7 @@ func TestStructuralWritesAreFenced(t *testing.T) {
 		"delete channel":       db.DeleteChannel(ctx, stale, n.Channels[0].ID, persistence.Readers{}, n.Founder, at),
 		"update community":     db.UpdateCommunity(ctx, stale, n.Community, n.Community, ada, at),
 		"delete community":     last(db.DeleteCommunity(ctx, stale, persistence.CommunityDeletion{ID: n.Community.ID, At: at})),
-		"remove member":        last(db.RemoveMember(ctx, stale, persistence.ModerationAct{Community: n.Community.ID, Target: ada})),
+		"remove member":        last(db.KickMember(ctx, stale, persistence.ModerationAct{Community: n.Community.ID, Target: ada})),
 		"add to channel":       db.AddChannelMember(ctx, stale, protocol.ChannelMembership{UserID: ada}),
 		"remove from it":       db.RemoveChannelMember(ctx, stale, n.Channels[0].ID, ada),
 		"update roles":         db.UpdateRoles(ctx, stale, n.Community.ID, nil, nil, nil),

@@ -75,7 +75,7 @@ func TestMigrationCleansLogs(t *testing.T) {
 	for _, e := range log.Logs {
 		reasons += protocol.ValueOr(e.Reason, "")
 	}
-	if err != nil || len(log.Logs) != 4 || reasons != "readable" {
-		t.Errorf("got %d entries with the reasons %q, %v, want 4 with only the readable one", len(log.Logs), reasons, err)
+	if err != nil || len(log.Logs) != 4 || reasons != "ambiguousreadable" {
+		t.Errorf("got %d entries with the reasons %q, %v, want 4 with only those of the readable channel", len(log.Logs), reasons, err)
 	}
 }

@@ -116,12 +116,12 @@ var (
 		SELECT json_build_object('userAgent', user_agent, 'createdAt', ` + iso("created_at") + `)
 		FROM push_subscription WHERE user_id = $1 ORDER BY created_at, id`)
 	exportModeration = query(`
-		SELECT json_build_object('communityId', community_id, 'action', action, 'reason', reason,
-			'voiceMute', metadata->'voiceMute' IS NOT NULL, 'deafen', metadata->'deafen' IS NOT NULL,
-			'asModerator', moderator_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
-		FROM moderation_log WHERE target_user_id = $1
-			OR moderator_id = $1 AND ` + mayReadLog + `
-		ORDER BY created_at, id`)
+		SELECT json_build_object('communityId', community_id, 'action', l.action, 'reason', e.reason,
+			'voiceMute', l.metadata->'voiceMute' IS NOT NULL, 'deafen', l.metadata->'deafen' IS NOT NULL,
+			'asModerator', e.actor_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("l.created_at") + `)
+		FROM ` + moderationLog + ` WHERE e.user_id = $1 AND l.target_user_id IS NOT NULL
+			OR e.actor_id = $1 AND ` + mayReadLog + `
+		ORDER BY e.created_at, e.id`)
 	// Without targets, changes and others' reasons, which can name hidden channels, or be meant only for moderators.
 	exportAuditLog = query(`
 		SELECT json_build_object('communityId', community_id, 'kind', kind, 'reason', CASE WHEN actor_id = $1 THEN reason END,

@@ -17,7 +17,8 @@ var (
 		SELECT community_id, user_id, joined_at, nullif($3, ''), coalesce($4, (SELECT created_by FROM instance_invite WHERE code = $3))
 		FROM membership WHERE user_id = $1 AND community_id = coalesce($2, community_id)
 		ON CONFLICT (community_id, user_id) DO UPDATE SET joined_at = excluded.joined_at, left_at = NULL,
-			invite_code = excluded.invite_code, inviter_id = excluded.inviter_id`)
+			invite_code = CASE WHEN member_join.joined_at = excluded.joined_at THEN member_join.invite_code ELSE excluded.invite_code END,
+			inviter_id = CASE WHEN member_join.joined_at = excluded.joined_at THEN member_join.inviter_id ELSE excluded.inviter_id END`)
 
 	// selectMemberRecord finds the invite of someone who joined under an earlier release by the time of its use.
 	selectMemberRecord = query(`
@@ -39,11 +40,10 @@ var (
 		WHERE u.id = $2`)
 
 	selectSanctions = query(`
-		SELECT id, action, metadata -> 'voiceMute' IS NOT NULL, metadata -> 'deafen' IS NOT NULL,
-			moderator_id, reason, created_at, (metadata ->> 'expiresAt')::timestamptz
-		FROM moderation_log WHERE community_id = $1 AND target_user_id = $2
-			AND action IN ('BAN_USER', 'UNBAN_USER', 'KICK_USER', 'TIMEOUT_USER', 'REMOVE_TIMEOUT')
-		ORDER BY created_at DESC, id DESC LIMIT $3`)
+		SELECT l.id, l.action, l.metadata -> 'voiceMute' IS NOT NULL, l.metadata -> 'deafen' IS NOT NULL,
+			e.actor_id, e.reason, l.created_at, (l.metadata ->> 'expiresAt')::timestamptz
+		FROM ` + moderationLog + ` WHERE e.community_id = $1 AND e.user_id = $2 AND l.target_user_id IS NOT NULL
+		ORDER BY e.created_at DESC, e.id DESC LIMIT $3`)
 
 	selectWarnings = query(`
 		SELECT id, actor_id, coalesce(reason, ''), created_at FROM audit_entry

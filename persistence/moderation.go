@@ -2,9 +2,6 @@ package persistence
 
 import (
 	"context"
-	"encoding/json"
-	"slices"
-	"strings"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -15,10 +12,6 @@ import (
 const keptBanReason = `CASE WHEN ` + isCurrentBan + ` AND b.reason <> '' THEN b.reason ELSE excluded.reason END`
 
 var (
-	insertModerationEntry = query(`
-		INSERT INTO moderation_log (id, community_id, moderator_id, target_user_id, action, reason, metadata, created_at, audited)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`)
-
 	// putBans keeps the reason of a current ban. The moderator and the time are those of the last ban that changed anything,
 	// or that had a cleanup ($7).
 	putBans = query(`
@@ -47,14 +40,13 @@ var (
 	deleteTimeout = query(`WITH limited AS (` + limitCleanups + `) DELETE FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
 )
 
-// ModerationAct is what a moderator does to a user, as an entry of the moderation log.
+// ModerationAct is what a moderator does to a user. Its ID and its entry in the logs come from the record of WithAudit.
 type ModerationAct struct {
 	Community protocol.CommunityID
 	Moderator protocol.UserID
 	Target    protocol.UserID
 	Action    string // such as BAN_USER
 	Reason    *string
-	Metadata  json.RawMessage // a JSON object; nil: none
 	At        protocol.Instant
 	Cleanup   CleanupTerms // of a ban, kick or timeout
 
@@ -66,10 +58,8 @@ type ModerationAct struct {
 	ErrIfNoUser    error // returned if the target has no account; nil: not checked
 }
 
-// moderate runs the statements of b and writes act to the moderation log, in one transaction.
+// moderate runs the statements of b in one transaction.
 func (db *DB) moderate(ctx context.Context, lease Lease, act ModerationAct, b *pgx.Batch) error {
-	b.Queue(insertModerationEntry, protocol.NewID[protocol.AnyID]() /* sorted by time */, act.Community, act.Moderator, act.Target,
-		act.Action, act.Reason, act.Metadata, act.At, AuditOf(ctx) != nil)
 	return db.fencedTx(ctx, lease, "moderate "+act.Action, func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil { // only if ErrIfOwner is set
 			return err
@@ -100,17 +90,20 @@ func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, ter
 	b.Queue(putBans, act.Community, act.At, []protocol.UserID{act.Target}, act.Moderator, act.Reason, terms.Until, act.Cleanup.Since != 0)
 	queueCleanup(ctx, b, act, act.Target)
 	queueRemoval(b, act.Community, &lost, append([]protocol.UserID{act.Target}, lost.Bots...)...)
+	if err := queueSanctionMessages(ctx, db.pool, b, act, terms.Until, act.Target); err != nil {
+		return lost, err
+	}
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err
 }
 
-// queueBotKickLog returns the bots that a ban of some users kicks, and adds their entries in the moderation log to a batch.
+// queueBotKickLog returns the bots that a ban of some users kicks, and adds their entries in the logs to a batch.
 func queueBotKickLog(ctx context.Context, q querier, b *pgx.Batch, ban ModerationAct, users ...protocol.UserID) ([]protocol.UserID, error) {
 	if len(ban.LowerBots) == 0 {
 		return nil, nil
 	}
 	bots, err := Collect(ctx, q, pgx.RowTo[protocol.UserID], selectBotsOfBanned, ban.LowerBots, users)
-	b.Queue(logRaidBans, ban.Community, bots, ban.Moderator, protocol.LogKick, nil /* reason */, nil /* metadata */, ban.At)
+	queueActParts(ctx, b, &protocol.AuditRecord{Kind: protocol.ModerationKick.Name, Community: ban.Community, Actor: ban.Moderator}, bots)
 	return bots, err
 }
 
@@ -121,6 +114,9 @@ func (db *DB) KickMember(ctx context.Context, lease Lease, act ModerationAct) (l
 	queueRemoval(b, act.Community, &lost, act.Target)
 	queueCleanup(ctx, b, act, act.Target)
 	b.Queue(preventArrival, act.Community, act.Target)
+	if err := queueSanctionMessages(ctx, db.pool, b, act, 0 /* until */, act.Target); err != nil {
+		return lost, err
+	}
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err
 }
@@ -128,24 +124,27 @@ func (db *DB) KickMember(ctx context.Context, lease Lease, act ModerationAct) (l
 // UnbanMember ends a ban, even an expired one. The user does not become a member again.
 func (db *DB) UnbanMember(ctx context.Context, lease Lease, act ModerationAct) error {
 	b := act.Limit.batch(selectBanHasRank, act.At, act.Community, act.Target)
-	return db.moderateIfChanged(ctx, lease, act, b, endBan, act.Community, act.Target)
+	queueChange(b, act.ErrIfUnchanged, endBan, act.Community, act.Target)
+	b.Queue(followBans, act.Community, []protocol.UserID{act.Target})
+	return db.moderate(ctx, lease, act, b)
 }
 
 // RemoveTimeout ends a timeout. It also succeeds for an expired one, whose row still exists.
 func (db *DB) RemoveTimeout(ctx context.Context, lease Lease, act ModerationAct) error {
 	b := act.Limit.batch(selectTimeoutHasRank, act.At, act.Community, act.Target)
-	return db.moderateIfChanged(ctx, lease, act, b, deleteTimeout, act.Community, act.Target, act.At)
+	queueChange(b, act.ErrIfUnchanged, deleteTimeout, act.Community, act.Target, act.At)
+	b.Queue(liftTimeout, act.Community, act.Target, act.At)
+	return db.moderate(ctx, lease, act, b)
 }
 
-// moderateIfChanged is moderate with one more statement. It fails with act.ErrIfUnchanged if that affects no row.
-func (db *DB) moderateIfChanged(ctx context.Context, lease Lease, act ModerationAct, b *pgx.Batch, statement string, args ...any) error {
+// queueChange adds a statement that fails with errIfUnchanged if it affects no row.
+func queueChange(b *pgx.Batch, errIfUnchanged error, statement string, args ...any) {
 	b.Queue(statement, args...).Exec(func(done pgconn.CommandTag) error {
 		if done.RowsAffected() == 0 {
-			return act.ErrIfUnchanged
+			return errIfUnchanged
 		}
 		return nil
 	})
-	return db.moderate(ctx, lease, act, b)
 }
 
 // TimeoutMember prevents a member from writing until a time. It replaces an earlier timeout.
@@ -154,6 +153,9 @@ func (db *DB) TimeoutMember(ctx context.Context, lease Lease, act ModerationAct,
 	b.Queue(putTimeout, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
 	queueCleanup(ctx, b, act, act.Target)
 	b.Queue(limitCleanups, act.Community, act.Target, until)
+	if err := queueSanctionMessages(ctx, db.pool, b, act, until, act.Target); err != nil {
+		return err
+	}
 	return db.moderate(ctx, lease, act, b)
 }
 
@@ -174,62 +176,51 @@ type SanctionPage struct {
 
 // args returns $1 to $8 for a sanctionListQuery.
 func (p SanctionPage) args() []any {
-	return slices.Insert(nameArgs(p.Search), 1 /* after the query mode */, []any{p.Community, p.Now, p.After, p.AfterTime, p.Limit}...)
+	return append(nameArgs(p.Search), p.Community, p.Now, p.After, p.AfterTime, p.Limit)
 }
 
-// sanctionQuery selects from the bans, timeouts or mutes b of the community $1. u is the target user, and o the moderator.
+// sanctionQuery selects from the bans, timeouts or mutes b. u is the target user, and o the moderator.
 // Each of the columns must end with a comma.
 func sanctionQuery(table, columns, condition string) string {
 	return query(`
-		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.created_at, ` + columns + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
+		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.created_at, ` + columns + userAndModerator + `
 		FROM ` + table + ` b LEFT JOIN app_user u ON u.id = b.user_id LEFT JOIN app_user o ON o.id = b.moderator_id
-		WHERE b.community_id = $1 AND ` + condition)
+		WHERE ` + condition)
 }
 
 // sanctionListQuery is the sanctionQuery for a SanctionPage. reason is an SQL expression. Reasons and names are searched
 // separately: for an OR of both, Postgres would read the account of every row instead of using the index of names.
 func sanctionListQuery(table, columns, reason, condition string) string {
-	const newestFirst = ` ORDER BY b.created_at DESC, b.id DESC LIMIT $5`
+	const newestFirst = ` ORDER BY b.created_at DESC, b.id DESC LIMIT $8`
 	pageWhere := func(matches string) string {
-		return `(SELECT b.id FROM ` + table + ` b WHERE b.community_id = $1 AND ` + condition + ` AND (` + matches + `)
+		return `(SELECT b.id FROM ` + table + ` b WHERE b.community_id = $4 AND ` + condition + ` AND (` + matches + `)
 			AND (b.created_at, b.id) < (
-				CASE WHEN $3::uuid IS NULL THEN 'infinity' ELSE coalesce($4, (SELECT created_at FROM ` + table + ` WHERE id = $3)) END,
-				coalesce($3, '00000000-0000-0000-0000-000000000000'))` + newestFirst + `)`
+				CASE WHEN $6::uuid IS NULL THEN 'infinity' ELSE coalesce($7, (SELECT created_at FROM ` + table + ` WHERE id = $6)) END,
+				coalesce($6, '00000000-0000-0000-0000-000000000000'))` + newestFirst + `)`
 	}
-	hasName := strings.NewReplacer("$1", "$6", "$2", "$7", "$3", "$8").Replace(nameContains)
-	return sanctionQuery(table, columns, `b.id IN (`+pageWhere(`$6 = '' OR `+reason+` ILIKE $8`)+`
-		UNION `+pageWhere(`$6 <> '' AND b.user_id IN (SELECT u.id FROM app_user u WHERE `+hasName+`)`)+`)`+newestFirst)
+	return sanctionQuery(table, columns, `b.id IN (`+pageWhere(`$1 = '' OR `+reason+` ILIKE $3`)+`
+		UNION `+pageWhere(`$1 <> '' AND b.user_id IN (SELECT u.id FROM app_user u WHERE `+nameContains+`)`)+`)`+newestFirst)
 }
 
 // isCurrentBan is an SQL condition: the ban b applies at the time $2.
 const isCurrentBan = `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`
 
+const reasonAndEnd = `b.reason, b.expires_at, `
+
 var (
-	selectBanList       = sanctionListQuery("community_ban", "b.reason, b.expires_at, ", "b.reason", isCurrentBan)
-	selectBan           = sanctionQuery("community_ban", "b.reason, b.expires_at, ", isCurrentBan+` AND b.user_id = $3`)
-	selectTimeoutList   = sanctionListQuery("community_timeout", "b.reason, b.expires_at, ", "b.reason", `b.expires_at > $2`)
+	selectBanList       = sanctionListQuery("community_ban", reasonAndEnd, "b.reason", `b.active AND coalesce(b.expires_at > $5, true)`)
+	selectBan           = sanctionQuery("community_ban", reasonAndEnd, `b.community_id = $1 AND b.user_id = $3 AND `+isCurrentBan)
+	selectTimeoutList   = sanctionListQuery("community_timeout", reasonAndEnd, "b.reason", `b.expires_at > $5`)
 	selectTimeoutReason = query(`SELECT reason FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
 
-	// In selectModerationLog, u is the target user and o the moderator. Either user may be missing. See AuditQuery.args.
-	selectModerationLog = query(`
-		SELECT l.id, l.community_id, l.moderator_id, l.target_user_id, l.target_message_id, l.action, l.reason, coalesce(l.metadata, 'null'), l.created_at,
-			(SELECT ` + isHiddenEntry + ` FROM (` + moderationAsAudit + `) AS e),
-			m.channel_id, m.parent_message_id, m.author_id, coalesce(m.seq, 0), m.sent_at, ` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
-		FROM moderation_log l LEFT JOIN app_user u ON u.id = l.target_user_id LEFT JOIN app_user o ON o.id = l.moderator_id
-		LEFT JOIN message m ON m.id = l.target_message_id
-		WHERE l.community_id = $6 AND ($7 = '' OR l.action = $7)
-		ORDER BY l.created_at DESC, l.id DESC LIMIT $8 OFFSET $9`)
-
-	countModerationLog = query(`SELECT count(*) FROM moderation_log WHERE community_id = $1 AND ($2 = '' OR action = $2)`)
+	userAndModerator = joinedUserColumns("u") + `, ` + joinedUserColumns("o")
 )
 
-// joinedUserColumns returns the columns of a protocol.PublicUser for a LEFT JOIN, which gives nulls for a missing user.
-// Some Go fields cannot hold null, so their columns get a default: u.role becomes coalesce(u.role, ...).
-func joinedUserColumns(alias string) string {
-	columns := strings.ReplaceAll(userColumns(alias), alias+".username", "coalesce("+alias+".username, '')")
-	columns = strings.ReplaceAll(columns, alias+".role", "coalesce("+alias+".role, '')")
-	columns = strings.ReplaceAll(columns, alias+".bot", "coalesce("+alias+".bot, false)")
-	return strings.ReplaceAll(columns, alias+".placeholder", "coalesce("+alias+".placeholder, false)")
+// joinedUserColumns is publicUserColumns for a LEFT JOIN, which gives nulls for a missing user. Some Go fields can't hold null.
+func joinedUserColumns(u string) string {
+	return u + `.id, coalesce(` + u + `.username, ''), coalesce(` + u + `.role, ''), ` + u + `.avatar_file_id, ` + u + `.banner_file_id, ` +
+		u + `.last_seen, ` + u + `.display_name, ` + u + `.bio, CASE WHEN ` + u + `.status_expires_at <= now() THEN NULL ELSE ` +
+		u + `.status END, ` + u + `.status_expires_at, ` + u + `.placeholder IS TRUE, ` + u + `.bot IS TRUE`
 }
 
 // scanWithUsers scans a row whose columns are in the order: fields, user, moderator. A missing user or moderator stays nil.
@@ -256,23 +247,6 @@ func scanTimeout(row pgx.CollectableRow) (t protocol.Timeout, err error) {
 	return t, err
 }
 
-func scanModerationEntry(row pgx.CollectableRow) (e protocol.ModerationEntry, err error) {
-	var m protocol.MessageRef
-	var isHidden bool
-	err = scanWithUsers(row, &e.TargetUser, &e.Moderator, &e.ID, &e.CommunityID, &e.ModeratorID, &e.TargetUserID, &e.TargetMessageID,
-		&e.Action, &e.Reason, &e.Metadata, &e.CreatedAt, &isHidden, &m.ChannelID, &m.ParentMessageID, &m.AuthorID, &m.Seq, &m.SentAt)
-	if isHidden {
-		e = protocol.ModerationEntry{
-			ID: e.ID, CommunityID: e.CommunityID, ModeratorID: e.ModeratorID, Moderator: e.Moderator,
-			Action: e.Action, CreatedAt: e.CreatedAt,
-		}
-	}
-	if e.TargetMessageID != nil {
-		m.ID, e.TargetMessage = *e.TargetMessageID, &m
-	}
-	return e, err
-}
-
 // Bans lists a page of bans.
 func (db *DB) Bans(ctx context.Context, page SanctionPage) ([]protocol.Ban, error) {
 	return listRows(ctx, db, "list bans", scanBan, selectBanList, page.args()...)
@@ -286,19 +260,6 @@ func (db *DB) Ban(ctx context.Context, community protocol.CommunityID, user prot
 // Timeouts lists a page of timeouts.
 func (db *DB) Timeouts(ctx context.Context, page SanctionPage) ([]protocol.Timeout, error) {
 	return listRows(ctx, db, "list timeouts", scanTimeout, selectTimeoutList, page.args()...)
-}
-
-// ModerationLog reads a page of the moderation log, newest first, and counts the entries of all pages. It hides the same
-// details as AuditLog.
-func (db *DB) ModerationLog(ctx context.Context, req protocol.ListModerationLog, reader protocol.Caller,
-	grant protocol.AuditGrant) (protocol.ModerationLog, error) {
-	var log protocol.ModerationLog
-	q := AuditQuery{Community: req.CommunityID, Reader: reader, Grant: grant}
-	b := &pgx.Batch{}
-	queueRowOrZero(b, &log.Total, countModerationLog, req.CommunityID, req.Action)
-	queueList(b, &log.Logs, scanModerationEntry, selectModerationLog, q.args(req.Action, req.Limit, req.Offset)...)
-	err := db.pool.SendBatch(ctx, b).Close()
-	return log, TranslateError(err, "read moderation log of "+req.CommunityID.String())
 }
 
 // TimeoutReason returns why a member is timed out. It returns nil if no reason was given or there is no timeout.

@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"encoding/json"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -52,35 +51,6 @@ func (*HideMessageRow) Statement() *Statement { return hideMessages }
 
 // Key implements Keyed.
 func (r *HideMessageRow) Key() any { return r.ID }
-
-// ModerationRow stores an entry of a community's moderation log about a message. An AuditRow must accompany it.
-type ModerationRow struct {
-	ID        protocol.AnyID
-	Community protocol.CommunityID
-	Moderator protocol.UserID
-	Message   protocol.MessageID
-	Action    string // what the moderator has done, such as DELETE_MESSAGE
-	Reason    *string
-	Metadata  json.RawMessage // a JSON object; nil: none
-	At        protocol.Instant
-	Channel   protocol.ChannelID
-}
-
-var insertModeration = newStatement(Statement{
-	Name: "insert moderation log",
-	SQL: `
-	INSERT INTO moderation_log (id, community_id, moderator_id, target_message_id, action, reason, metadata, created_at, audited,
-		channel_id, was_private)
-	SELECT n.id, c.id, (SELECT u.id FROM app_user u WHERE u.id = n.moderator_id), (SELECT m.id FROM message m WHERE m.id = n.message_id),
-		n.action, n.reason, n.metadata::jsonb, n.at, true, n.channel_id, (SELECT ch.is_private FROM channel ch WHERE ch.id = n.channel_id)
-	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::uuid[], $5::text[], $6::text[], $7::json[], $8::timestamptz[], $9::uuid[])
-		AS n (id, community_id, moderator_id, message_id, action, reason, metadata, at, channel_id)
-	JOIN community c ON c.id = n.community_id
-	ON CONFLICT (id) DO NOTHING`,
-})
-
-// Statement implements Row.
-func (*ModerationRow) Statement() *Statement { return insertModeration }
 
 // MessageRemoved reports whether a message of a conversation exists, but is marked as deleted.
 func (db *DB) MessageRemoved(ctx context.Context, in protocol.Place, id protocol.MessageID) (bool, error) {

@@ -23,7 +23,7 @@ func newVoiceSanction(table string) *VoiceSanction {
 			INSERT INTO ` + table + ` (id, community_id, user_id, moderator_id, created_at) VALUES ($1, $2, $3, $4, $5)
 			ON CONFLICT (community_id, user_id) DO NOTHING`),
 		remove: query(`DELETE FROM ` + table + ` WHERE community_id = $1 AND user_id = $2`),
-		list:   sanctionListQuery(table, "", "''", `b.created_at <= $2`),
+		list:   sanctionListQuery(table, "", "''", `b.created_at <= $5`),
 
 		hasRank: sanctionHasRank(table, `b.community_id = $2 AND b.user_id = $3`),
 	}
@@ -31,14 +31,16 @@ func newVoiceSanction(table string) *VoiceSanction {
 
 // ImposeVoiceSanction mutes or deafens a user. It returns act.ErrIfUnchanged if that is so already.
 func (db *DB) ImposeVoiceSanction(ctx context.Context, lease Lease, kind *VoiceSanction, act ModerationAct) error {
-	return db.moderateIfChanged(ctx, lease, act, &pgx.Batch{}, kind.insert,
-		protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.At)
+	b := &pgx.Batch{}
+	queueChange(b, act.ErrIfUnchanged, kind.insert, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.At)
+	return db.moderate(ctx, lease, act, b)
 }
 
 // LiftVoiceSanction ends a sanction. It returns act.ErrIfUnchanged if there is none.
 func (db *DB) LiftVoiceSanction(ctx context.Context, lease Lease, kind *VoiceSanction, act ModerationAct) error {
 	b := act.Limit.batch(kind.hasRank, act.Community, act.Target)
-	return db.moderateIfChanged(ctx, lease, act, b, kind.remove, act.Community, act.Target)
+	queueChange(b, act.ErrIfUnchanged, kind.remove, act.Community, act.Target)
+	return db.moderate(ctx, lease, act, b)
 }
 
 // VoiceSanctions lists a page of sanctions.

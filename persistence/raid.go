@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"slices"
+	"strconv"
 
 	"github.com/jackc/pgx/v5"
 
@@ -39,19 +40,16 @@ var (
 			UNION SELECT ` + flooders + ` AND user_id = ANY ($2)))
 		ORDER BY u.id FOR KEY SHARE OF u`)
 
-	// logRaidBans must run before putBans. It skips users who are banned permanently, so that a retry logs nothing.
-	logRaidBans = query(`
-		INSERT INTO moderation_log (id, community_id, target_user_id, moderator_id, action, reason, metadata, created_at)
-		SELECT gen_random_uuid(), $1, target, $3, $4, $5, $6, $7 FROM unnest($2::uuid[]) AS target
-		WHERE NOT EXISTS (SELECT FROM community_ban WHERE community_id = $1 AND user_id = target AND active AND expires_at IS NULL)`)
-
 	markRaidUndone = query(`UPDATE raid_protection SET last_raid = $2 WHERE community_id = $1`)
 
+	// A community has no row until the settings first change.
 	_ = auditSubject(protocol.AuditRaidSettings, `
-		SELECT join_threshold AS "joinThreshold", message_threshold AS "messageThreshold", window_seconds AS "windowSeconds",
-			pause_invites AS "pauseInvites", hold_newcomers AS "holdNewcomers", lockdown_seconds AS "lockdownSeconds",
+		SELECT join_threshold AS "joinThreshold", message_threshold AS "messageThreshold",
+			coalesce(window_seconds, `+strconv.Itoa(protocol.DefaultRaidSettings.WindowSeconds)+`) AS "windowSeconds",
+			coalesce(lockdown_seconds, `+strconv.Itoa(protocol.DefaultRaidSettings.LockdownSeconds)+`) AS "lockdownSeconds",
+			pause_invites AS "pauseInvites", hold_newcomers AS "holdNewcomers",
 			min_account_seconds AS "minAccountSeconds", min_member_seconds AS "minMemberSeconds", hold_reported AS "holdReported"
-		FROM raid_protection p WHERE p.community_id = target.community_id`)
+		FROM community c LEFT JOIN raid_protection p ON p.community_id = c.id WHERE c.id = target.community_id`)
 
 	_ = auditSubject(protocol.AuditLockdown, `
 		SELECT invites_paused_until AS "invitesPausedUntil", hold_until AS "holdUntil", (last_raid->>'detectedAt')::timestamptz AS "detectedAt"
@@ -89,6 +87,8 @@ type RaidBan struct {
 	Act   ModerationAct // without a target
 	Users []protocol.UserID
 	Raid  *protocol.Raid // becomes RaidProtection.LastRaid, unless nobody is banned
+
+	DeleteMessageSeconds int // Act.Cleanup, for the logs
 }
 
 // BannedRaiders is the result of a RaidBan.
@@ -101,6 +101,13 @@ type BannedRaiders struct {
 // and users who aren't newcomers.
 func (db *DB) BanRaiders(ctx context.Context, lease Lease, ban RaidBan) (banned BannedRaiders, err error) {
 	act := ban.Act
+	part := &protocol.AuditRecord{
+		Kind: protocol.ModerationBan.Name, Community: act.Community, Actor: act.Moderator, Reason: protocol.ValueOr(act.Reason, ""),
+	}
+	if act.Action == protocol.LogKick {
+		part.Kind = protocol.ModerationKick.Name
+	}
+	part.Add("deleteMessageSeconds", nil, ban.DeleteMessageSeconds)
 	err = db.fencedTx(ctx, lease, "ban raiders", func(tx pgx.Tx) (err error) {
 		banned.Users, err = Collect(ctx, tx, pgx.RowTo[protocol.UserID], lockRaiders, act.Community, ban.Users, protocol.NewcomersSince(act.At))
 		if err != nil || len(banned.Users) == 0 {
@@ -111,13 +118,16 @@ func (db *DB) BanRaiders(ctx context.Context, lease Lease, ban RaidBan) (banned 
 			return err
 		}
 		queueTrashMembers(ctx, b, act, 0 /* until */, banned.Users...)
-		b.Queue(logRaidBans, act.Community, banned.Users, act.Moderator, act.Action, act.Reason, act.Metadata, act.At)
+		queueActParts(ctx, b, part, banned.Users)
 		if act.Action != protocol.LogKick {
 			b.Queue(putBans, act.Community, act.At, banned.Users, act.Moderator, act.Reason, nil /* forever */, act.Cleanup.Since != 0)
 			b.Queue(markRaidUndone, act.Community, ban.Raid)
 		}
 		queueRemoval(b, act.Community, &banned.Lost, slices.Concat(banned.Users, banned.Lost.Bots)...)
 		queueCleanup(ctx, b, act, banned.Users...)
+		if err := queueSanctionMessages(ctx, tx, b, act, 0 /* until */, banned.Users...); err != nil {
+			return err
+		}
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return banned, err

@@ -22,7 +22,7 @@ func seesInCommunity(user string) string {
 		AND (r.channel_id IS NULL OR ` + isOwner(user) + ` OR ` + readsChannel(user, "r.channel_id") + `))`
 }
 
-// seesOnServer is the condition for a user who may open the server's queue. The only owner is alerted to their own deletions of
+// seesOnServer is the condition for a user who may open the server's queue. The only owner is told of their own deletions of
 // accounts and communities, because the session may be stolen.
 func seesOnServer(user string) string {
 	return `(r.on_server AND (r.kind <> 'removals' OR ` + isOwner(user) + `) AND (r.user_id IS DISTINCT FROM ` + user + `
@@ -52,21 +52,22 @@ func spacedWords(text string) string {
 	return `regexp_replace(' ' || lower(` + text + `) || ' ', '\W+', ' ', 'g')`
 }
 
-// isInvolved is the condition that the appeal or inquiry r is about a user: it has one of their names, or they have sanctioned its
-// writer, since the appealed sanction or else in the last 30 days.
+// sanctionKinds are the kinds of audit entries that act against their user.
+const sanctionKinds = `('moderation.ban', 'moderation.kick', 'moderation.timeout', 'moderation.warn', 'moderation.mute', 'voice.mute',
+	'moderation.deafen', 'message.delete', 'message.remove', 'message.removeMany', 'thread.remove')`
+
+// isInvolved is the condition that the appeal or inquiry r is about a user: it has one of their names, they have made an act of the
+// appealed sanction, or they have sanctioned its writer since. For an inquiry, the last 30 days count.
 func isInvolved(user string) string {
 	return `(` + RowExists(`FROM report_complaint c, app_user u,
 			unnest(ARRAY[u.username, u.display_name, `+nicknameOf("u.id", "r.community_id")+`]) AS known (name)
 			WHERE c.report_id = r.id AND u.id = `+user+` AND known.name ~ '\w'
 				AND strpos(`+spacedWords("c.comment")+`, `+spacedWords("known.name")+`) > 0`) + `
-		OR ` + RowExists(`FROM (SELECT) AS one LEFT JOIN staff_message s ON s.id = `+appealedID+`,
-			coalesce(s.created_at - interval '1 minute', r.created_at - interval '30 days') AS since
-			WHERE EXISTS (SELECT FROM moderation_log l WHERE l.target_user_id = r.user_id AND l.moderator_id = `+user+`
-					AND l.community_id = r.community_id AND l.created_at >= since AND l.action IN ('BAN_USER', 'KICK_USER', 'TIMEOUT_USER'))
-				OR EXISTS (SELECT FROM audit_entry e WHERE e.actor_id = `+user+` AND e.id = ANY (s.act_ids))
+		OR ` + RowExists(`FROM (SELECT) AS one LEFT JOIN staff_message s ON s.id = `+appealedID+`
+			WHERE EXISTS (SELECT FROM audit_entry e WHERE e.actor_id = `+user+` AND e.id = ANY (s.act_ids))
 				OR EXISTS (SELECT FROM audit_entry e WHERE e.user_id = r.user_id AND e.actor_id = `+user+`
-					AND e.community_id = r.community_id AND e.created_at >= since
-					AND e.kind IN ('moderation.warn', 'message.delete', 'message.remove', 'message.removeMany', 'thread.remove'))`) + `)`
+					AND e.community_id = r.community_id AND e.created_at >= coalesce(s.created_at, r.created_at - interval '30 days')
+					AND e.kind IN `+sanctionKinds+`)`) + `)`
 }
 
 // isLeftToOthers is protocol.Report.IsLeftToOthers for the user $1. reviewers is a query about the entry r.
@@ -87,7 +88,7 @@ var (
 	moderatorsOfReport = reviewers(protocol.ActionReviewReports, "= r.community_id") + `
 		AND r.community_id IN (` + reviewedCommunities("person.id") + `) AND ` + seesInCommunity("person.id")
 
-	// reachesNoModerator leaves out AutoMod's alerts, because no reader of the channel has chosen to show their text to others.
+	// reachesNoModerator leaves out AutoMod's reports, because no reader of the channel has chosen to show their text to others.
 	reachesNoModerator = `r.status = 'open' AND r.kind IN ('message', 'user', 'removals', 'appeal', 'inquiry') AND NOT r.on_server
 		AND NOT EXISTS (` + moderatorsOfReport + `)`
 

@@ -158,6 +158,11 @@ CREATE TABLE audit_entry (
     changes jsonb NOT NULL DEFAULT '[]'::jsonb,
     undone boolean NOT NULL DEFAULT false,
     user_role_ids uuid[],
+    deleted_actor uuid,
+    act_id uuid,
+    log_id uuid,
+    log_created_at timestamp(3) with time zone,
+    log_metadata jsonb,
     PRIMARY KEY (id),
     FOREIGN KEY (actor_id) REFERENCES app_user(id) ON DELETE SET NULL,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -376,7 +381,6 @@ CREATE INDEX channel_publication_idx ON channel USING btree (community_id) WHERE
 CREATE UNIQUE INDEX channel_community_id_name_key ON channel USING btree (community_id, name COLLATE "C", COALESCE(category_id, community_id), type COLLATE "C", (forum IS NULL)) WHERE deleted_at IS NULL;
 CREATE TRIGGER channel_opened BEFORE UPDATE OF is_private, private_by_override ON channel FOR EACH ROW WHEN (old.is_private AND NOT old.private_by_override AND (NOT new.is_private OR new.private_by_override)) EXECUTE FUNCTION channel_opened();
 CREATE TRIGGER channel_periods AFTER INSERT OR UPDATE OF publication, is_private, private_by_override ON channel FOR EACH ROW EXECUTE FUNCTION channel_access_changed();
-CREATE TRIGGER channel_unhidden BEFORE UPDATE OF is_private ON channel FOR EACH ROW WHEN (old.is_private AND NOT new.is_private) EXECUTE FUNCTION channel_unhidden();
 CREATE TRIGGER channel_voice_chat BEFORE INSERT OR UPDATE OF view_overridden ON channel FOR EACH ROW WHEN (new.type = 'VOICE'::text AND NOT new.view_overridden) EXECUTE FUNCTION channel_voice_chat();
 CREATE TRIGGER file_retention BEFORE UPDATE OF file_retention_days ON channel FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('file');
 CREATE TRIGGER message_retention BEFORE UPDATE OF message_retention_days ON channel FOR EACH ROW EXECUTE FUNCTION delay_shorter_retention('message');
@@ -551,8 +555,8 @@ CREATE INDEX community_ban_expires_at_idx ON community_ban USING btree (expires_
 CREATE INDEX community_ban_list_idx ON community_ban USING btree (community_id, created_at, id) WHERE active;
 CREATE INDEX community_ban_moderator_id_idx ON community_ban USING btree (moderator_id) WHERE moderator_id IS NOT NULL;
 CREATE INDEX community_ban_user_id_idx ON community_ban USING btree (user_id);
+CREATE CONSTRAINT TRIGGER staff_message_follows_ban AFTER UPDATE ON community_ban DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (old.active IS DISTINCT FROM new.active OR old.expires_at IS DISTINCT FROM new.expires_at OR old.reason IS DISTINCT FROM new.reason) EXECUTE FUNCTION staff_message_follows_ban();
 CREATE TRIGGER sanction_keeps_roles BEFORE INSERT OR UPDATE OF created_at, user_id ON community_ban FOR EACH ROW EXECUTE FUNCTION sanction_keeps_roles();
-CREATE TRIGGER staff_message_follows_ban AFTER UPDATE ON community_ban FOR EACH ROW WHEN (old.active IS DISTINCT FROM new.active OR old.expires_at IS DISTINCT FROM new.expires_at OR old.reason IS DISTINCT FROM new.reason) EXECUTE FUNCTION staff_message_follows_ban();
 
 -- 00004_moderation.sql
 CREATE TABLE community_timeout (
@@ -1230,6 +1234,7 @@ CREATE TABLE member_join (
     left_at timestamp(3) with time zone,
     invite_code text,
     inviter_id uuid,
+    act_id uuid,
     PRIMARY KEY (id),
     UNIQUE (community_id, user_id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -1446,6 +1451,7 @@ CREATE INDEX moderation_log_moderator_id_idx ON moderation_log USING btree (mode
 CREATE INDEX moderation_log_target_message_id_idx ON moderation_log USING btree (target_message_id) WHERE target_message_id IS NOT NULL;
 CREATE INDEX moderation_log_target_user_id_idx ON moderation_log USING btree (target_user_id) WHERE target_user_id IS NOT NULL;
 CREATE INDEX moderation_log_unaudited_idx ON moderation_log USING btree (community_id, created_at, id) WHERE NOT audited;
+CREATE CONSTRAINT TRIGGER adopt_from_older_node AFTER INSERT ON moderation_log DEFERRABLE INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION adopt_from_older_node();
 CREATE TRIGGER staff_message_of_sanction AFTER INSERT ON moderation_log FOR EACH ROW WHEN (new.action = ANY (ARRAY['BAN_USER'::text, 'KICK_USER'::text, 'TIMEOUT_USER'::text, 'REMOVE_TIMEOUT'::text])) EXECUTE FUNCTION staff_message_of_sanction();
 
 -- 00111_raid.sql
@@ -2250,8 +2256,9 @@ CREATE INDEX staff_message_act_ids_idx ON staff_message USING gin (act_ids) WHER
 CREATE INDEX staff_message_community_id_idx ON staff_message USING btree (community_id, created_at);
 CREATE INDEX staff_message_user_id_idx ON staff_message USING btree (user_id, created_at);
 CREATE UNIQUE INDEX staff_message_removal_idx ON staff_message USING btree (user_id, COALESCE(community_id, user_id), decode(md5(text), 'hex'::text)) WHERE kind = 'removal'::text AND NOT read AND lifted_at IS NULL;
+CREATE CONSTRAINT TRIGGER adopt_from_older_node AFTER INSERT ON staff_message DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.act_ids IS NULL AND (new.kind = ANY (ARRAY['warning'::text, 'timeout'::text, 'kick'::text, 'ban'::text]))) EXECUTE FUNCTION adopt_from_older_node();
 CREATE TRIGGER staff_message_added AFTER INSERT ON staff_message FOR EACH ROW WHEN (NOT new.read) EXECUTE FUNCTION staff_message_changed();
-CREATE TRIGGER staff_message_changed AFTER UPDATE ON staff_message FOR EACH ROW EXECUTE FUNCTION staff_message_changed();
+CREATE TRIGGER staff_message_changed AFTER UPDATE OF text, channel_id, created_at, ends_at, lifted_at, appealed_at, read ON staff_message FOR EACH ROW EXECUTE FUNCTION staff_message_changed();
 
 -- 00191_sticker.sql
 CREATE TABLE sticker (
@@ -2670,6 +2677,117 @@ BEGIN
     RETURN NULL;
 END $function$;
 
+-- 00220_act.sql
+CREATE FUNCTION adopt_from_older_node()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    IF TG_TABLE_NAME = 'staff_message' THEN
+        PERFORM adopt_staff_message(s) FROM staff_message s WHERE s.id = NEW.id AND s.act_ids IS NULL;
+        RETURN NULL;
+    END IF;
+    PERFORM adopt_moderation_entry(l) FROM moderation_log l WHERE l.id = NEW.id;
+    PERFORM adopt_staff_message(s) FROM staff_message s
+    WHERE NEW.action = 'BAN_USER' AND s.kind = 'ban' AND s.user_id = NEW.target_user_id AND s.community_id = NEW.community_id
+        AND s.lifted_at IS NULL AND coalesce(s.ends_at > NEW.created_at, true);
+    RETURN NULL;
+END $function$;
+
+-- 00220_act.sql
+CREATE FUNCTION adopt_moderation_entry(l moderation_log)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    own_kind text := audit_kind_of(l.action, l.metadata);
+    is_about_message boolean := l.action LIKE '%MESSAGE';
+    is_restored_ban boolean := l.action = 'UNBAN_USER' AND substr(l.id::text, 15, 1) = '4'; -- only these have a random ID
+BEGIN
+    IF l.audited AND NOT is_restored_ban THEN
+        UPDATE audit_entry SET log_id = l.id, log_created_at = l.created_at, log_metadata = coalesce(l.metadata, 'null') WHERE id = (
+            SELECT e.id FROM audit_entry e
+            WHERE e.community_id = l.community_id AND e.log_metadata IS NULL AND e.act_id IS NULL AND e.kind = ANY (CASE
+                    WHEN l.metadata ? 'deafen' THEN ARRAY[CASE l.action WHEN 'TIMEOUT_USER' THEN 'moderation.deafen'
+                        ELSE 'moderation.undeafen' END]
+                    WHEN own_kind = 'voice.mute' THEN ARRAY[own_kind, 'moderation.mute']
+                    WHEN own_kind LIKE 'message.remove%' THEN ARRAY[own_kind, 'thread.remove']
+                    ELSE ARRAY[own_kind] END)
+                AND e.created_at BETWEEN l.created_at - interval '1 minute' AND l.created_at + interval '1 minute'
+                AND (e.actor_id IS NOT DISTINCT FROM l.moderator_id OR e.source = 'COMMAND_LINE')
+                AND (is_about_message OR e.user_id IS NOT DISTINCT FROM l.target_user_id)
+                AND (l.target_message_id IS NULL OR e.target_id = l.target_message_id)
+                AND (l.channel_id IS NULL OR e.channel_id = l.channel_id)
+            ORDER BY e.reason IS DISTINCT FROM nullif(btrim(l.reason), ''), abs(extract(epoch FROM e.created_at - l.created_at)) LIMIT 1);
+        RETURN;
+    END IF;
+    INSERT INTO audit_entry (id, act_id, community_id, created_at, kind, source, actor_id, user_id, had_user, channel_id, was_private,
+        target_id, reason, changes, log_created_at, log_metadata)
+    SELECT l.id, coalesce((SELECT i.act_id FROM trash_item i WHERE i.community_id = l.community_id AND i.deleted_at = l.created_at
+            AND i.kind IN ('KICK', 'BAN') LIMIT 1), l.id),
+        l.community_id, l.created_at, own_kind, 'USER', l.moderator_id, coalesce(l.target_user_id, m.author_id), NOT is_about_message,
+        coalesce(m.channel_id, l.channel_id), coalesce(l.was_private, is_about_message), l.target_message_id, l.reason,
+        audit_changes_of(l.metadata), l.created_at, coalesce(l.metadata, 'null')
+    FROM (SELECT) AS one LEFT JOIN message m ON m.id = l.target_message_id ON CONFLICT DO NOTHING;
+    UPDATE moderation_log SET audited = true WHERE id = l.id; -- or the audit log of release 1.2.0 would have it twice
+END $function$;
+
+-- 00220_act.sql
+CREATE FUNCTION adopt_staff_message(s staff_message)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+    acts uuid[];
+BEGIN
+    IF s.kind = 'warning' THEN
+        acts := ARRAY (
+            SELECT e.id FROM audit_entry e WHERE e.user_id = s.user_id AND e.community_id = s.community_id AND e.kind = 'moderation.warn'
+                AND e.created_at BETWEEN s.created_at - interval '1 minute' AND s.created_at + interval '1 minute'
+                AND NOT EXISTS (SELECT FROM staff_message o WHERE o.user_id = s.user_id AND e.id = ANY (o.act_ids))
+            ORDER BY coalesce(e.reason, '') <> btrim(s.text), abs(extract(epoch FROM e.created_at - s.created_at)) LIMIT 1);
+    ELSE
+        acts := ARRAY (
+            SELECT act FROM (
+                -- The timeout that this one has replaced.
+                SELECT unnest(o.act_ids), o.created_at FROM staff_message o
+                WHERE s.kind = 'timeout' AND o.kind = s.kind AND o.user_id = s.user_id AND o.community_id = s.community_id
+                    AND o.ends_at = s.created_at
+                -- The sanction, and the later changes of a ban.
+                UNION ALL SELECT coalesce(e.act_id, e.id), e.log_created_at FROM audit_entry e
+                WHERE e.user_id = s.user_id AND e.community_id = s.community_id AND e.kind = 'moderation.' || s.kind
+                    AND e.log_created_at BETWEEN s.created_at
+                        AND CASE s.kind WHEN 'ban' THEN coalesce(s.lifted_at, s.ends_at, 'infinity') ELSE s.created_at END
+                -- A kick or ban that the log lacks.
+                UNION ALL SELECT i.act_id, i.deleted_at FROM trash_item i
+                WHERE i.community_id = s.community_id AND i.deleted_at = s.created_at AND i.kind = upper(s.kind)
+                    AND coalesce(i.user_id, s.user_id) = s.user_id
+                -- The copies that AutoMod has removed with its timeout.
+                UNION ALL SELECT i.act_id, i.deleted_at FROM trash_item i
+                WHERE i.community_id = s.community_id AND i.user_id = s.user_id AND i.deleter_id IS NULL AND i.target_id = i.act_id
+                    AND i.deleted_at BETWEEN s.created_at - interval '1 minute' AND s.created_at + interval '1 minute'
+                    AND EXISTS (SELECT FROM audit_entry e WHERE e.user_id = s.user_id AND e.community_id = s.community_id
+                        AND e.kind = 'moderation.' || s.kind AND e.source = 'AUTOMOD' AND e.log_created_at = s.created_at)
+            ) AS found (act, at) WHERE act <> ALL (coalesce(s.act_ids, '{}')) GROUP BY act ORDER BY min(at));
+    END IF;
+    acts := coalesce(nullif(s.act_ids || acts, '{}'), ARRAY[s.id]); -- the log may have expired
+    UPDATE staff_message SET act_ids = acts WHERE id = s.id;
+    UPDATE member_join SET act_id = acts[1]
+    WHERE s.kind IN ('kick', 'ban') AND community_id = s.community_id AND user_id = s.user_id AND act_id IS NULL
+        AND joined_at <= s.created_at AND left_at > s.created_at - interval '1 minute';
+END $function$;
+
+-- 00220_act.sql
+CREATE FUNCTION audit_changes_of(metadata jsonb)
+ RETURNS jsonb
+ LANGUAGE sql
+ STABLE
+AS $function$
+    SELECT coalesce(jsonb_agg(jsonb_build_object('field', field, 'after', metadata -> field)), '[]')
+    FROM unnest(ARRAY['durationSeconds', 'expiresAt', 'deleteMessageSeconds', 'messageCount', 'reactionCount']) AS field
+    WHERE jsonb_typeof(metadata -> field) IN ('number', 'string')
+$function$;
+
 -- 00166_audit_erasure.sql
 CREATE FUNCTION audit_forget_authors(e record)
  RETURNS void
@@ -2709,6 +2827,21 @@ AS $function$
     UPDATE audit_entry SET target_name = NULL,
         changes = jsonb_path_query_array(changes, '$[*] ? (@.field != "name" && @.field != "description" && @.field != "location")')
     WHERE target_id = event AND target_name IS NOT NULL AND kind LIKE 'scheduledEvent.%'
+$function$;
+
+-- 00220_act.sql
+CREATE FUNCTION audit_kind_of(action text, metadata jsonb)
+ RETURNS text
+ LANGUAGE sql
+ IMMUTABLE
+AS $function$
+    SELECT CASE action
+        WHEN 'BAN_USER' THEN 'moderation.ban' WHEN 'UNBAN_USER' THEN 'moderation.unban' WHEN 'KICK_USER' THEN 'moderation.kick'
+        WHEN 'TIMEOUT_USER' THEN CASE WHEN metadata ? 'voiceMute' THEN 'voice.mute' ELSE 'moderation.timeout' END
+        WHEN 'REMOVE_TIMEOUT' THEN CASE WHEN metadata ? 'voiceMute' THEN 'moderation.unmute' ELSE 'moderation.removeTimeout' END
+        WHEN 'PIN_MESSAGE' THEN 'message.pin' WHEN 'UNPIN_MESSAGE' THEN 'message.unpin'
+        ELSE CASE WHEN metadata ? 'reactionCount' THEN 'reaction.clear' WHEN metadata ? 'messageCount' THEN 'message.removeMany'
+            ELSE 'message.remove' END END
 $function$;
 
 -- 00138_public_history.sql
@@ -2767,22 +2900,6 @@ AS $function$
                 JOIN role_assignment a ON a.user_id = of_user AND a.community_id = in_community AND a.role_id = o.target_id
                 WHERE opened.id = in_channel AND 'READ_CHANNEL' = ANY (o.allow) LIMIT 1))
 $function$;
-
--- 00091_override.sql
-CREATE FUNCTION channel_unhidden()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-    UPDATE permission_override SET deny = array_remove(deny, 'READ_CHANNEL') WHERE channel_id = NEW.id AND 'READ_CHANNEL' = ANY (deny);
-    IF FOUND THEN
-        NEW.preset := 'CUSTOM';
-        NEW.permissions_synced := false;
-        NEW.view_changed_at := now();
-    END IF;
-    NEW.private_by_override := false;
-    RETURN NEW;
-END $function$;
 
 -- 00163_voice_chat.sql
 CREATE FUNCTION channel_voice_chat()
@@ -3327,7 +3444,7 @@ BEGIN
     RETURN NULL;
 END $function$;
 
--- 00109_report.sql
+-- 00220_act.sql
 CREATE FUNCTION record_member_left()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3337,7 +3454,7 @@ BEGIN
     INSERT INTO member_join (community_id, user_id, joined_at, left_at)
     SELECT c.id, u.id, OLD.joined_at, now() FROM community c, app_user u
     WHERE c.id = OLD.community_id AND c.deleted_at IS NULL AND u.id = OLD.user_id AND u.leaving_at IS NULL
-    ON CONFLICT (community_id, user_id) DO UPDATE SET left_at = excluded.left_at;
+    ON CONFLICT (community_id, user_id) DO UPDATE SET left_at = excluded.left_at, act_id = NULL;
     RETURN NULL;
 END $function$;
 
@@ -3511,7 +3628,7 @@ BEGIN
     RETURN NULL;
 END $function$;
 
--- 00180_staff_message.sql
+-- 00220_act.sql
 CREATE FUNCTION staff_message_follows_ban()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3520,11 +3637,12 @@ BEGIN
     UPDATE staff_message SET text = coalesce(NEW.reason, ''), ends_at = NEW.expires_at,
         lifted_at = CASE WHEN NOT NEW.active THEN now() END, read = read AND (NEW.active OR appealed_at IS NULL)
     WHERE user_id = NEW.user_id AND community_id = NEW.community_id AND kind = 'ban'
-        AND lifted_at IS NULL AND coalesce(ends_at > now(), true);
+        AND lifted_at IS NULL AND coalesce(ends_at > now(), true)
+        AND (true, text, ends_at) IS DISTINCT FROM (NEW.active, coalesce(NEW.reason, ''), NEW.expires_at);
     RETURN NULL;
 END $function$;
 
--- 00180_staff_message.sql
+-- 00220_act.sql
 CREATE FUNCTION staff_message_follows_trash()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -3538,7 +3656,7 @@ BEGIN
     END IF;
     UPDATE staff_message s SET act_ids = array_remove(act_ids, OLD.act_id),
         lifted_at = CASE WHEN cardinality(act_ids) = 1 THEN now() END, read = read AND (cardinality(act_ids) > 1 OR appealed_at IS NULL)
-    WHERE act_ids @> ARRAY[OLD.act_id] AND NOT EXISTS (
+    WHERE kind = 'removal' AND act_ids @> ARRAY[OLD.act_id] AND NOT EXISTS (
         SELECT FROM trash_item i WHERE i.act_id = OLD.act_id AND i.channel_id IS NOT NULL AND coalesce(i.user_id, s.user_id) = s.user_id);
     RETURN NULL;
 END $function$;

@@ -9,21 +9,19 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Triggers add the staff messages about timeouts, kicks and bans, mark sanctions as lifted, and store a NotificationEvent
-// for every change.
+// A trigger stores a NotificationEvent for every change of a staff message.
 
 // isCurrentBanMessage is an SQL condition on the staff message s.
 const isCurrentBanMessage = `(s.kind = 'ban' AND s.lifted_at IS NULL AND coalesce(s.ends_at > now(), true))`
 
 // offersRejoining is an SQL condition on the staff message s: its lifted kick or ban is what has ended the user's last membership.
-// A declined application ends the offer. The minute allows for the clocks of two machines.
+// A later kick, ban or declined application ends the offer.
 const offersRejoining = `(s.kind IN ('kick', 'ban') AND s.lifted_at IS NOT NULL
-	AND EXISTS (SELECT FROM member_join j WHERE j.community_id = s.community_id AND j.user_id = s.user_id
-		AND j.joined_at <= s.created_at AND j.left_at > s.created_at - interval '1 minute')
+	AND EXISTS (SELECT FROM member_join j
+		WHERE j.community_id = s.community_id AND j.user_id = s.user_id AND j.left_at IS NOT NULL AND j.act_id = ANY (s.act_ids))
 	AND NOT EXISTS (SELECT FROM staff_message o WHERE o.user_id = s.user_id AND o.community_id = s.community_id
 		AND o.kind IN ('kick', 'ban', 'declined') AND o.lifted_at IS NULL AND coalesce(o.ends_at > now(), true)
-		AND o.created_at > s.created_at - interval '1 minute' AND o.created_at >= (
-			SELECT joined_at FROM member_join j WHERE j.community_id = s.community_id AND j.user_id = s.user_id)))`
+		AND o.created_at >= s.created_at))`
 
 var (
 	// isShownStaffMessage hides the message s while its community is in the trash.
@@ -47,23 +45,12 @@ var (
 	selectChangedStaffMessages = query(`
 		SELECT s.id, s.user_id, ` + staffMessageJSON + ` FROM staff_message s WHERE s.id = ANY ($1) AND ` + isShownStaffMessage)
 
-	insertStaffMessage = query(`
-		INSERT INTO staff_message (user_id, community_id, kind, text, created_at)
-		SELECT id, $2, $3, $4, $5 FROM app_user WHERE id = $1 AND NOT bot AND NOT placeholder FOR KEY SHARE`)
+	insertStaffMessages = query(`
+		INSERT INTO staff_message (user_id, community_id, kind, text, created_at, ends_at, act_ids)
+		SELECT id, $2, $3, $4, $5, $6, $7 FROM app_user WHERE id = ANY ($1) AND NOT bot AND NOT placeholder FOR KEY SHARE`)
 
 	selectOfferToRejoin = query(`
 		SELECT id FROM staff_message s WHERE s.user_id = $1 AND s.community_id = $2 AND ` + offersRejoining + ` LIMIT 1`)
-
-	// withdrawWarning finds the staff message of the entry $3 by its time.
-	withdrawWarning = query(`
-		WITH entry AS (
-			UPDATE audit_entry SET undone = true
-			WHERE id = $3 AND community_id = $1 AND user_id = $2 AND kind = 'moderation.warn' AND NOT undone RETURNING created_at
-		), lifted AS (` + liftStaffMessage(`(
-			SELECT s.id FROM staff_message s, entry e WHERE s.user_id = $2 AND s.community_id = $1 AND s.kind = 'warning'
-				AND s.lifted_at IS NULL AND `+isAtTimeOf("e.created_at")+`
-			ORDER BY abs(extract(epoch FROM s.created_at - e.created_at)) LIMIT 1)`) + `)
-		TABLE entry`)
 
 	readStaffMessage     = query(`UPDATE staff_message SET read = true WHERE user_id = $1 AND id = $2 AND NOT read`)
 	readAllStaffMessages = query(`UPDATE staff_message SET read = true WHERE user_id = $1 AND NOT read`)
@@ -86,17 +73,7 @@ var (
 		FROM staff_message WHERE user_id = $1 ORDER BY created_at, id`)
 )
 
-// isAtTimeOf returns an SQL condition: the staff message s is from a time, as far as the clocks of two machines agree.
-func isAtTimeOf(at string) string {
-	return at + ` BETWEEN s.created_at - interval '1 minute' AND s.created_at + interval '1 minute'`
-}
-
-// liftStaffMessage returns a statement that marks a sanction as lifted. It alerts only a user who has appealed.
-func liftStaffMessage(id string) string {
-	return `UPDATE staff_message SET lifted_at = now(), read = read AND appealed_at IS NULL WHERE lifted_at IS NULL AND id = ` + id
-}
-
-// NewStaffMessage is a staff message that no trigger adds.
+// NewStaffMessage is a message for a user's inbox.
 type NewStaffMessage struct {
 	User      protocol.UserID
 	Community protocol.CommunityID // zero: from the server's admins
@@ -105,32 +82,10 @@ type NewStaffMessage struct {
 	At        protocol.Instant
 }
 
-// queueStaffMessage adds a message to a user's inbox. After a fenced transaction, the user's devices get it immediately.
-func queueStaffMessage(b *pgx.Batch, m NewStaffMessage) {
-	b.Queue(insertStaffMessage, m.User, m.Community, m.Kind, m.Text, m.At)
-}
-
-// WarnMember stores a warning. Its only record for moderators is the audit log, because existing clients fail on unknown
-// actions in the moderation log.
-func (db *DB) WarnMember(ctx context.Context, lease Lease, warning NewStaffMessage, errIfOwner error) error {
-	return db.fencedTx(ctx, lease, "warn member", func(tx pgx.Tx) error {
-		if err := refuseIf(ctx, tx, errIfOwner, selectIsInstanceOwner, warning.User); err != nil {
-			return err
-		}
-		b := &pgx.Batch{}
-		queueStaffMessage(b, warning)
-		return tx.SendBatch(ctx, b).Close()
-	})
-}
-
-// WithdrawWarning takes a warning out of the member's record. The audit log keeps it.
-func (db *DB) WithdrawWarning(ctx context.Context, lease Lease, w protocol.WithdrawWarning, limit RankLimit) error {
-	return db.fencedTx(ctx, lease, "withdraw warning", func(tx pgx.Tx) error {
-		if err := tx.SendBatch(ctx, limit.batch(selectWarningHasRank, w.WarningID, w.CommunityID, w.UserID)).Close(); err != nil {
-			return err
-		}
-		return execExpectingChange(ctx, tx, errNoSanction, withdrawWarning, w.CommunityID, w.UserID, w.WarningID)
-	})
+// queueStaffMessage adds a message, with its act if it is about a sanction. After a fenced transaction, the user's devices get it
+// immediately.
+func queueStaffMessage(b *pgx.Batch, m NewStaffMessage, acts ...protocol.AnyID) {
+	b.Queue(insertStaffMessages, []protocol.UserID{m.User}, m.Community, m.Kind, m.Text, m.At, nil /* no end */, acts)
 }
 
 // CheckMayRejoin returns protocol.ErrForbidden unless a staff message offers a user to rejoin.

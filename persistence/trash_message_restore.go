@@ -189,6 +189,9 @@ func (db *DB) RestoreMessages(ctx context.Context, lease Lease, item protocol.An
 		if err := restoreBatch(ctx, tx, item, ids, merge); err != nil || more {
 			return err
 		}
+		if _, err := tx.Exec(ctx, liftRemovals, item); err != nil {
+			return err
+		}
 		_, err := tx.Exec(ctx, deleteTrashItem, item)
 		return err
 	})

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/jackc/pgx/v5"
 
@@ -14,9 +13,6 @@ import (
 
 const publicUserColumns = `u.id, u.username, u.role, u.avatar_file_id, u.banner_file_id, u.last_seen, u.display_name, u.bio,
 	` + currentStatus + ` AS status, u.status_expires_at, u.placeholder, u.bot`
-
-// userColumns returns publicUserColumns with another table alias than u.
-func userColumns(alias string) string { return strings.ReplaceAll(publicUserColumns, "u.", alias+".") }
 
 var (
 	selectPublicUser  = query(`SELECT ` + publicUserColumns + ` FROM app_user u WHERE u.id = $1`)

@@ -27,12 +27,6 @@ type LogDetails struct {
 	ReactionCount        int      `json:"reactionCount,omitempty"`        // LogDeleteMessage is about ClearReactions
 }
 
-// JSON returns the object that the log stores.
-func (d LogDetails) JSON() json.RawMessage {
-	text, _ := json.Marshal(d) // cannot fail for these types
-	return text
-}
-
 // Limits of moderation.
 const (
 	// MaxReason is the maximum length of a moderator's reason, in code points. The rest is cut off.

@@ -111,6 +111,10 @@ func (s *State) timeOutByAutoMod(t turn.Turn, m *protocol.AutoModTimeout) (turn.
 	}
 	reason := "AutoMod: " + m.RuleName
 	out, err := s.startTimeout(t, protocol.TimeoutMember{UserID: m.User, DurationSeconds: m.Seconds, Reason: &reason}, nil /* reply */)
-	record := &protocol.AuditRecord{Kind: protocol.ModerationTimeout.Name, Source: protocol.AuditByAutoMod, Reason: reason, Target: m.Rule}
+	record := &protocol.AuditRecord{
+		ID: s.autoMod.repeats.ActOfTimeout(m.User), Kind: protocol.ModerationTimeout.Name, Source: protocol.AuditByAutoMod,
+		Reason: reason, Target: m.Rule,
+	}
+	record.Add("durationSeconds", nil, m.Seconds)
 	return s.loggedMemberChange(out, m.User, record), err
 }

@@ -27,9 +27,9 @@ func moderationReply(text string) *protocol.Moderated {
 	return &protocol.Moderated{Success: true, Message: text}
 }
 
-// logEntry returns an entry of the moderation log for an action of the caller. Handlers add the errors with which the
+// newAct returns an act of the caller. Handlers add the errors with which the
 // transaction fails: ErrIfOwner if the target is an instance owner, ErrIfUnchanged if there is no ban or timeout to end.
-func (s *State) logEntry(t turn.Turn, target protocol.UserID, action string, reason *string) persistence.ModerationAct {
+func (s *State) newAct(t turn.Turn, target protocol.UserID, action string, reason *string) persistence.ModerationAct {
 	return persistence.ModerationAct{
 		Community: s.id, Moderator: t.Caller.UserID, Target: target, Action: action,
 		Reason: rules.TruncateReason(reason), At: t.Now, Limit: s.rankLimit(t.Caller),
@@ -64,18 +64,18 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 	if !s.outranks(t.Caller, req.UserID) {
 		return turn.Outcome{}, errBanRank
 	}
-	details := protocol.LogDetails{ExpiresAt: req.ExpiresAt, DeleteMessageSeconds: protocol.ValueOr(req.DeleteMessageSeconds, 0)}
-	entry := s.logEntry(t, req.UserID, protocol.LogBan, req.Reason)
-	entry.ErrIfOwner, entry.ErrIfNoUser, entry.Metadata = errBanRank, errNoUser, details.JSON()
-	entry.Cleanup.Since = protocol.CleanupSince(req.DeleteMessageSeconds, t.Now)
-	entry.LowerBots = s.botsBelow(t.Caller)
+	act := s.newAct(t, req.UserID, protocol.LogBan, req.Reason)
+	act.ErrIfOwner = errBanRank
+	act.ErrIfNoUser = errNoUser
+	act.Cleanup.Since = protocol.CleanupSince(req.DeleteMessageSeconds, t.Now)
+	act.LowerBots = s.botsBelow(t.Caller)
 	terms := persistence.BanTerms{Until: protocol.ValueOr(req.ExpiresAt, 0)}
 	if !s.callerActions(t.Caller).Has(protocol.ActionUnbanUser) {
 		terms.ErrIfShorter = errBanIsLonger
 	}
-	return s.removeBySanction(entry, req.ExpiresAt, moderationReply("User banned successfully"),
+	return s.removeBySanction(act, req.ExpiresAt, moderationReply("User banned successfully"),
 		func(ctx context.Context) (persistence.LostAccess, error) {
-			return s.db.BanMember(ctx, t.Lease, entry, terms)
+			return s.db.BanMember(ctx, t.Lease, act, terms)
 		})
 }
 
@@ -101,13 +101,13 @@ func (s *State) removeBySanction(
 
 // unbanMember ends a ban. The user does not become a member again.
 func (s *State) unbanMember(t turn.Turn, req protocol.UnbanMember) (turn.Outcome, error) {
-	entry := s.logEntry(t, req.UserID, protocol.LogUnban, req.Reason)
-	entry.ErrIfUnchanged = errNotBanned
+	act := s.newAct(t, req.UserID, protocol.LogUnban, req.Reason)
+	act.ErrIfUnchanged = errNotBanned
 	return s.awaitSanction(func(ctx context.Context) error {
-		return s.db.UnbanMember(ctx, t.Lease, entry)
+		return s.db.UnbanMember(ctx, t.Lease, act)
 	}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
 		out := turn.Outcome{Reply: moderationReply("User unbanned successfully")}
-		return s.withSanctionEvents(out, t.Now, logReaders, s.endOfBan(entry)), nil
+		return s.withSanctionEvents(out, t.Now, logReaders, s.endOfBan(act)), nil
 	})
 }
 
@@ -123,14 +123,11 @@ func (s *State) kickMember(t turn.Turn, req protocol.KickMember) (turn.Outcome, 
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	entry := s.logEntry(t, req.UserID, protocol.LogKick, req.Reason)
-	entry.ErrIfOwner = errKickRank
-	entry.Cleanup = cleanup
-	if cleanup.Since != 0 {
-		entry.Metadata = protocol.LogDetails{DeleteMessageSeconds: *req.DeleteMessageSeconds}.JSON()
-	}
-	return s.removeBySanction(entry, nil /* until */, moderationReply("User kicked successfully"),
-		func(ctx context.Context) (persistence.LostAccess, error) { return s.db.KickMember(ctx, t.Lease, entry) })
+	act := s.newAct(t, req.UserID, protocol.LogKick, req.Reason)
+	act.ErrIfOwner = errKickRank
+	act.Cleanup = cleanup
+	return s.removeBySanction(act, nil /* until */, moderationReply("User kicked successfully"),
+		func(ctx context.Context) (persistence.LostAccess, error) { return s.db.KickMember(ctx, t.Lease, act) })
 }
 
 // timeoutMember prevents a member from writing and moderating for some time. The reply comes when all channels enforce it.
@@ -154,19 +151,16 @@ func (s *State) startTimeout(t turn.Turn, req protocol.TimeoutMember, reply any)
 		return turn.Outcome{}, err
 	}
 	until := t.Now + protocol.Instant(req.DurationSeconds)*1000 // an Instant counts milliseconds
-	entry := s.logEntry(t, req.UserID, protocol.LogTimeout, req.Reason)
-	entry.ErrIfOwner = errTimeoutRank
-	entry.Cleanup = cleanup
-	entry.Metadata = protocol.LogDetails{
-		DurationSeconds: req.DurationSeconds, ExpiresAt: &until, DeleteMessageSeconds: protocol.ValueOr(req.DeleteMessageSeconds, 0),
-	}.JSON()
+	act := s.newAct(t, req.UserID, protocol.LogTimeout, req.Reason)
+	act.ErrIfOwner = errTimeoutRank
+	act.Cleanup = cleanup
 	return s.awaitSanction(func(ctx context.Context) error {
-		return s.db.TimeoutMember(ctx, t.Lease, entry, until)
+		return s.db.TimeoutMember(ctx, t.Lease, act, until)
 	}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
-		s.timeouts[entry.Target] = until
-		return s.timeoutChanged(t, entry, logReaders, reply, func(by protocol.UserID, reason *string) protocol.Event {
+		s.timeouts[act.Target] = until
+		return s.timeoutChanged(t, act, logReaders, reply, func(by protocol.UserID, reason *string) protocol.Event {
 			return protocol.EventUserTimedOut.With(protocol.UserTimedOut{
-				CommunityID: s.id, UserID: entry.Target, ModeratorID: by, Reason: reason,
+				CommunityID: s.id, UserID: act.Target, ModeratorID: by, Reason: reason,
 				DurationSeconds: req.DurationSeconds, ExpiresAt: until,
 			})
 		})
@@ -191,16 +185,17 @@ func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Out
 		}
 		return turn.Outcome{}, errLiftRank
 	}
-	entry := s.logEntry(t, req.UserID, protocol.LogRemoveTimeout, req.Reason)
-	entry.ErrIfUnchanged = errNotTimedOut
+	act := s.newAct(t, req.UserID, protocol.LogRemoveTimeout, req.Reason)
+	act.ErrIfUnchanged = errNotTimedOut
 	return s.awaitSanction(func(ctx context.Context) error {
-		return s.db.RemoveTimeout(ctx, t.Lease, entry)
+		return s.db.RemoveTimeout(ctx, t.Lease, act)
 	}, func(t turn.Turn, logReaders []protocol.UserID) (turn.Outcome, error) {
-		delete(s.timeouts, entry.Target)
+		delete(s.timeouts, act.Target)
+		s.autoMod.repeats.Forget(act.Target)
 		reply := moderationReply("Timeout removed successfully")
-		return s.timeoutChanged(t, entry, logReaders, reply, func(by protocol.UserID, reason *string) protocol.Event {
+		return s.timeoutChanged(t, act, logReaders, reply, func(by protocol.UserID, reason *string) protocol.Event {
 			return protocol.EventTimeoutRemoved.With(protocol.TimeoutRemoved{
-				CommunityID: s.id, UserID: entry.Target, ModeratorID: by, Reason: reason,
+				CommunityID: s.id, UserID: act.Target, ModeratorID: by, Reason: reason,
 			})
 		})
 	})

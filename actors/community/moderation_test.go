@@ -9,30 +9,45 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// runLogged runs a request with its entry in the audit log, as package turn does.
+func runLogged[Req any](w *world, op *protocol.Operation, handler func(turn.Turn, Req) (turn.Outcome, error),
+	by protocol.Caller, req Req) result {
+	w.t.Helper()
+	t := w.turn(by)
+	t.Audit = op.AuditRecord(&protocol.Command[Req]{Caller: by, Req: req}, t.Self)
+	out, err := handler(t, req)
+	return w.run(turn.Audit{Record: t.Audit}.AddTo(out), err)
+}
+
 func (w *world) ban(by, target protocol.Caller, until *protocol.Instant) result {
 	w.t.Helper()
 	reason := "noise"
-	return w.run(w.s.banMember(w.turn(by), protocol.BanMember{CommunityID: w.s.id, UserID: target.UserID, Reason: &reason, ExpiresAt: until}))
+	return runLogged(w, &protocol.ModerationBan.Operation, w.s.banMember, by,
+		protocol.BanMember{CommunityID: w.s.id, UserID: target.UserID, Reason: &reason, ExpiresAt: until})
 }
 
 func (w *world) unban(by, target protocol.Caller) result {
 	w.t.Helper()
-	return w.run(w.s.unbanMember(w.turn(by), protocol.UnbanMember{CommunityID: w.s.id, UserID: target.UserID}))
+	return runLogged(w, &protocol.ModerationUnban.Operation, w.s.unbanMember, by,
+		protocol.UnbanMember{CommunityID: w.s.id, UserID: target.UserID})
 }
 
 func (w *world) kick(by, target protocol.Caller) result {
 	w.t.Helper()
-	return w.run(w.s.kickMember(w.turn(by), protocol.KickMember{CommunityID: w.s.id, UserID: target.UserID}))
+	return runLogged(w, &protocol.ModerationKick.Operation, w.s.kickMember, by,
+		protocol.KickMember{CommunityID: w.s.id, UserID: target.UserID})
 }
 
 func (w *world) timeout(by, target protocol.Caller, seconds int) result {
 	w.t.Helper()
-	return w.run(w.s.timeoutMember(w.turn(by), protocol.TimeoutMember{CommunityID: w.s.id, UserID: target.UserID, DurationSeconds: seconds}))
+	return runLogged(w, &protocol.ModerationTimeout.Operation, w.s.timeoutMember, by,
+		protocol.TimeoutMember{CommunityID: w.s.id, UserID: target.UserID, DurationSeconds: seconds})
 }
 
 func (w *world) endTimeout(by, target protocol.Caller) result {
 	w.t.Helper()
-	return w.run(w.s.removeTimeout(w.turn(by), protocol.RemoveTimeout{CommunityID: w.s.id, UserID: target.UserID}))
+	return runLogged(w, &protocol.ModerationRemoveTimeout.Operation, w.s.removeTimeout, by,
+		protocol.RemoveTimeout{CommunityID: w.s.id, UserID: target.UserID})
 }
 
 // lastEntry returns the newest entry of the moderation log.
@@ -279,7 +294,8 @@ func TestModerationLog(t *testing.T) {
 	mia := w.newMember(admin, "mia")
 	long := strings.Repeat("ä", protocol.MaxReason+10)
 	for range 3 {
-		w.run(w.s.timeoutMember(w.turn(admin), protocol.TimeoutMember{UserID: mia.UserID, DurationSeconds: 60, Reason: &long}))
+		runLogged(w, &protocol.ModerationTimeout.Operation, w.s.timeoutMember, admin,
+			protocol.TimeoutMember{UserID: mia.UserID, DurationSeconds: 60, Reason: &long})
 	}
 	w.kick(admin, mia)
 	for _, c := range []struct {

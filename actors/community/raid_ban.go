@@ -32,16 +32,14 @@ func (s *State) grantNewcomers(t turn.Turn, req protocol.ReviewNewcomers) (turn.
 // banRaiders is banMember for many newcomers. The lockdown goes on, because more raiders may be coming.
 func (s *State) banRaiders(t turn.Turn, req protocol.BanRaiders) (turn.Outcome, error) {
 	ban := persistence.RaidBan{
-		Act:   s.logEntry(t, protocol.UserID{}, protocol.LogBan, req.Reason),
+		Act:   s.newAct(t, protocol.UserID{}, protocol.LogBan, req.Reason),
 		Users: slices.DeleteFunc(slices.Clone(req.UserIDs), func(user protocol.UserID) bool { return !s.outranks(t.Caller, user) }),
 	}
 	ban.Act.Cleanup.Since = req.CleanupSince(t.Now)
 	ban.Act.LowerBots = s.botsBelow(t.Caller)
-	var details protocol.LogDetails
 	if since := ban.Act.Cleanup.Since; since != 0 {
-		details.DeleteMessageSeconds = int((t.Now-since)/seconds(60)+1) * 60 // the log shows whole minutes
+		ban.DeleteMessageSeconds = int((t.Now-since)/seconds(60)+1) * 60 // the log shows whole minutes
 	}
-	ban.Act.Metadata = details.JSON()
 	if last := s.protection.LastRaid; last != nil {
 		ban.Raid = new(*last)
 		ban.Raid.UndoneAt = new(protocol.ValueOr(last.UndoneAt, t.Now))
@@ -49,18 +47,18 @@ func (s *State) banRaiders(t turn.Turn, req protocol.BanRaiders) (turn.Outcome, 
 	return s.removeRaiders(t, ban)
 }
 
-// kickRaiders leaves the raid and its alert open, for someone who can ban the accounts.
+// kickRaiders leaves the raid and its report open, for someone who can ban the accounts.
 func (s *State) kickRaiders(t turn.Turn, req protocol.KickRaiders) (turn.Outcome, error) {
 	isSpared := func(user protocol.UserID) bool { return !s.roster.has(user) || !s.outranks(t.Caller, user) }
-	act := s.logEntry(t, protocol.UserID{}, protocol.LogKick, req.Reason)
+	act := s.newAct(t, protocol.UserID{}, protocol.LogKick, req.Reason)
 	var err error
 	if act.Cleanup, err = s.cleanupTerms(t, req.DeleteMessageSeconds); err != nil {
 		return turn.Outcome{}, err
 	}
-	if act.Cleanup.Since != 0 {
-		act.Metadata = protocol.LogDetails{DeleteMessageSeconds: *req.DeleteMessageSeconds}.JSON()
-	}
-	return s.removeRaiders(t, persistence.RaidBan{Act: act, Users: slices.DeleteFunc(slices.Clone(req.UserIDs), isSpared)})
+	return s.removeRaiders(t, persistence.RaidBan{
+		Act: act, Users: slices.DeleteFunc(slices.Clone(req.UserIDs), isSpared),
+		DeleteMessageSeconds: protocol.ValueOr(req.DeleteMessageSeconds, 0),
+	})
 }
 
 func (s *State) removeRaiders(t turn.Turn, ban persistence.RaidBan) (turn.Outcome, error) {
@@ -78,7 +76,7 @@ func (s *State) removeRaiders(t turn.Turn, ban persistence.RaidBan) (turn.Outcom
 	})
 }
 
-// raidersBanned updates the state after a RaidBan, and closes the raid's alert.
+// raidersBanned updates the state after a RaidBan, and closes the raid's report.
 func (s *State) raidersBanned(t turn.Turn, ban persistence.RaidBan, banned persistence.BannedRaiders) (turn.Outcome, error) {
 	if ban.Act.Action != protocol.LogKick {
 		s.protection.LastRaid, s.detector.joins, s.detector.texts = ban.Raid, nil, nil

@@ -97,7 +97,7 @@ func (s *State) withTrashItem(t turn.Turn, id protocol.AnyID,
 	return turn.AwaitResult(func(ctx context.Context) (persistence.TrashItemRow, error) {
 		return s.db.TrashItem(ctx, s.id, id)
 	}, func(_ turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
-		if !grant.Includes(item.Kind, item.Channel) {
+		if _, exists := s.channelByID(item.Channel); !grant.IncludesItem(item.Kind, item.Channel, !exists) {
 			return turn.Outcome{}, protocol.ErrNotInTrash
 		}
 		if r := t.Audit; r != nil {
@@ -111,6 +111,7 @@ func (s *State) withTrashItem(t turn.Turn, id protocol.AnyID,
 
 func (s *State) restoreTrashItem(t turn.Turn, req protocol.RestoreTrashItem) (turn.Outcome, error) {
 	return s.withTrashItem(t, req.ItemID, func(t turn.Turn, item persistence.TrashItemRow) (turn.Outcome, error) {
+		s.autoMod.repeats.Forget(item.User) // or AutoMod would remove the restored messages again
 		if restore := trashKinds[item.Kind].restore; restore != nil {
 			return restore(s, t, item)
 		}

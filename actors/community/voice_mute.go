@@ -55,20 +55,23 @@ func (s *State) changeVoiceSanction(t turn.Turn, change voiceSanction) (turn.Out
 	if !botDeafensItself && !s.outranks(t.Caller, change.user) {
 		return turn.Outcome{}, errMuteRank
 	}
-	entry, store := s.logEntry(t, change.user, protocol.LogRemoveTimeout, nil /* reason */), s.db.LiftVoiceSanction
+	act := s.newAct(t, change.user, protocol.LogRemoveTimeout, nil /* reason */)
+	store := s.db.LiftVoiceSanction
 	if !change.lift {
 		if !s.roster.has(change.user) {
 			return s.refuseToModerateNonMember(change.user, errMuteRank)
 		}
-		entry.Action, entry.ErrIfOwner, store = protocol.LogTimeout, errMuteRank, s.db.ImposeVoiceSanction
+		act.Action = protocol.LogTimeout
+		act.ErrIfOwner = errMuteRank
+		store = s.db.ImposeVoiceSanction
 	}
 	kind := persistence.VoiceMutes
 	if change.deafen {
 		kind = persistence.VoiceDeafens
 	}
-	entry.Metadata, entry.ErrIfUnchanged = protocol.LogDetails{VoiceMute: true, Deafen: change.deafen}.JSON(), errMuteUnchanged
+	act.ErrIfUnchanged = errMuteUnchanged
 	return turn.Await(func(ctx context.Context) error {
-		if err := store(ctx, t.Lease, kind, entry); !errors.Is(err, errMuteUnchanged) {
+		if err := store(ctx, t.Lease, kind, act); !errors.Is(err, errMuteUnchanged) {
 			return err
 		}
 		return nil

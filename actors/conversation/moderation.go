@@ -2,9 +2,7 @@ package conversation
 
 import (
 	"context"
-	"encoding/json"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -22,14 +20,7 @@ func (s *State) moderationOutcome(id protocol.MessageID, text string, rows []per
 	}
 }
 
-func (s *State) moderationRow(t turn.Turn, id protocol.MessageID, action string, reason *string, metadata json.RawMessage) *persistence.ModerationRow {
-	return &persistence.ModerationRow{
-		ID: newRowID(), Community: s.rules.Community(), Channel: s.place.Channel, Moderator: t.Caller.UserID, Message: id,
-		Action: action, Reason: rules.TruncateReason(reason), Metadata: metadata, At: t.Now,
-	}
-}
-
-// deleteByModerator moves a message to the trash, and adds an entry to the moderation log.
+// deleteByModerator moves a message to the trash.
 func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn.Outcome, error) {
 	return s.withMessageAndParent(t, req.MessageID, protocol.MessageDeleteByModerator.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if e == nil {
@@ -38,17 +29,14 @@ func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn
 		if req.KeepReplies && e.msg.ReplyCount > 0 && isEmptied(e.msg) {
 			return turn.Outcome{}, errRemoved
 		}
-		return s.removeAndLog(t, e, s.newRemoval(t, protocol.TrashedMessages, e.msg.ID, req.Reason), req.KeepReplies), nil
+		return s.removeOne(t, e, s.newRemoval(t, protocol.TrashedMessages, e.msg.ID, req.Reason), req.KeepReplies), nil
 	})
 }
 
-func (s *State) removeAndLog(t turn.Turn, e *entry, r *removal, keepsReplies bool) turn.Outcome {
+func (s *State) removeOne(t turn.Turn, e *entry, r *removal, keepsReplies bool) turn.Outcome {
 	auditAuthor(t, e.msg.AuthorID)
 	out := s.deleteOne(t, e, r, keepsReplies)
 	out.Reply = &protocol.Moderated{Success: true, Message: messageRemoved}
-	out.Rows = append(out.Rows, s.moderationRow(t, e.msg.ID, protocol.LogDeleteMessage, r.Reason, encode(struct {
-		AuthorID *protocol.UserID `json:"authorId"`
-	}{e.msg.AuthorID})))
 	return out
 }
 

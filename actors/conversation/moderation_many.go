@@ -32,7 +32,7 @@ func (s *State) deleteLoaded(t turn.Turn, req protocol.RemoveMessages, loaded st
 		OnStored: s.storage.wakeNotice, OnRefused: stopActivation,
 	}
 	var deleted []*protocol.Message
-	var details protocol.LogDetails
+	var count int
 	r := s.newRemoval(t, protocol.TrashedMessages, req.MessageIDs[0], req.Reason)
 	for _, id := range loaded.repliesFirst(req.MessageIDs) {
 		e := s.findWithParent(id, loaded)
@@ -45,17 +45,15 @@ func (s *State) deleteLoaded(t turn.Turn, req protocol.RemoveMessages, loaded st
 			s.removeLoaded(e, loaded, t.Now)
 			out.Events, deleted = append(out.Events, s.deletionEventsForAll(t, e.msg)...), append(deleted, e.msg)
 		}
-		details.MessageCount++
+		count++
 	}
-	if details.MessageCount == 0 {
+	if count == 0 {
 		return turn.Outcome{}, errNoMessage
 	}
 	out.Rows = append(out.Rows, s.deletionRows(t, r, deleted...)...)
-	details.AuthorID = r.item.User.Ptr()
-	auditAuthor(t, details.AuthorID)
-	t.Audit.Add("messageCount", nil, details.MessageCount)
+	t.Audit.SetUser(r.item.User)
+	t.Audit.Add("messageCount", nil, count)
 	out.Events = append(out.Events, s.messagesDeletedEvents(deleted...)...)
-	out.Rows = append(out.Rows, s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, req.Reason, details.JSON()))
 	s.updateFirstMessages(t, &out, r, loaded, deleted...)
 	r.storeWith(&out)
 	return out, nil

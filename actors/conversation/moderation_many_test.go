@@ -38,7 +38,8 @@ func TestDeleteMany(t *testing.T) {
 	conv.events = nil
 
 	ids := []protocol.MessageID{spam.ID, spamReply.ID, replyToSpam.ID, spam.ID, foreign.ID}
-	if _, err := do(conv, (*State).deleteMany, by(moderator), protocol.RemoveMessages{MessageIDs: ids}); err != nil {
+	if _, err := doLogged(conv, &protocol.MessageDeleteMany.Operation, (*State).deleteMany, by(moderator),
+		protocol.RemoveMessages{MessageIDs: ids}); err != nil {
 		t.Fatal(err)
 	}
 	want := []string{
@@ -93,7 +94,7 @@ func TestClearReactions(t *testing.T) {
 			conv.addReaction(r.User, c.req.MessageID, r.Emoji)
 		}
 		conv.events = nil
-		if _, err := do(conv, (*State).clearReactions, by(alice), c.req); err != nil {
+		if _, err := doLogged(conv, &protocol.ReactionClear.Operation, (*State).clearReactions, by(alice), c.req); err != nil {
 			t.Fatalf("%s: %v", c.name, err)
 		}
 		isChanged := len(c.want) < len(all)

@@ -28,14 +28,12 @@ func (s *State) clearReactions(t turn.Turn, req protocol.ClearReactions) (turn.O
 			return s.moderationOutcome(req.MessageID, done, nil /* rows */, nil /* events */), nil
 		}
 		remaining := slices.DeleteFunc(slices.Clone(e.reactions), matches)
-		// The entry has no target message: programs would conclude that the message was deleted.
-		logged := s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, nil, /* reason */
-			protocol.LogDetails{AuthorID: e.msg.AuthorID, ReactionCount: len(e.reactions) - len(remaining)}.JSON())
 		auditAuthor(t, e.msg.AuthorID)
 		t.Audit.Add("reactionCount", nil, len(e.reactions)-len(remaining))
 		s.setReactions(e, remaining)
 		r := s.newRemoval(t, protocol.TrashedReactions, req.MessageID, nil /* reason */)
-		rows, events := []persistence.Row{logged}, []protocol.Event(nil)
+		var rows []persistence.Row
+		var events []protocol.Event
 		for _, emoji := range removedEmoji {
 			rows = append(rows, r.clearReactions(req.MessageID, emoji, req.UserID))
 			events = append(events, s.allReactionsEvent(t, e, emoji, req.UserID))

@@ -5,8 +5,19 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
+
+// doLogged is do with the request's entry in the audit log, as package turn adds it.
+func doLogged[Req any](conv *testConversation, op *protocol.Operation, handler func(*State, turn.Turn, Req) (turn.Outcome, error),
+	c protocol.Caller, req Req) (any, error) {
+	conv.t.Helper()
+	t := conv.turn(c)
+	t.Audit = op.AuditRecord(&protocol.Command[Req]{Caller: c, Req: req}, t.Self)
+	out, err := ifExists(handler)(conv.state, t, req)
+	return conv.perform(turn.Audit{Record: t.Audit}.AddTo(out), err)
+}
 
 // moderationLog returns the log of the community, newest entry first.
 func moderationLog(t *testing.T, env *environment) []protocol.ModerationEntry {
@@ -28,7 +39,8 @@ func TestRemoveMessage(t *testing.T) {
 	kept, bad := conv.send(env.users[1], "kept"), conv.send(env.users[2], "bad")
 	reason := "rude"
 	remove := func(id protocol.MessageID) error {
-		_, err := do(conv, (*State).deleteByModerator, mod, protocol.RemoveMessage{MessageID: id, Reason: &reason})
+		_, err := doLogged(conv, &protocol.MessageDeleteByModerator.Operation, (*State).deleteByModerator, mod,
+			protocol.RemoveMessage{MessageID: id, Reason: &reason})
 		return err
 	}
 	if _, err := do(conv, (*State).pinMessage, mod, protocol.PinMessage{MessageID: bad.ID}); err != nil {

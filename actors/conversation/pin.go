@@ -27,8 +27,7 @@ func (s *State) pinMessage(t turn.Turn, req protocol.PinMessage) (turn.Outcome, 
 		pinned := protocol.MessagePinned{MessageID: m.ID, ChannelID: s.place.Channel, PinnedBy: by, PinnedAt: at}
 		events := s.pinEvents(t, e, s.recordEvent(t, protocol.EventMessagePinned.With(pinned))) // recorded for clients that reconnect
 		pinRow := &persistence.PinRow{ID: m.ID, Pinned: true, At: at, By: by}
-		logRow := s.moderationRow(t, m.ID, protocol.LogPin, req.Reason, nil /* no metadata */)
-		out := s.moderationOutcome(m.ID, "Message pinned successfully", []persistence.Row{pinRow, logRow}, events)
+		out := s.moderationOutcome(m.ID, "Message pinned successfully", []persistence.Row{pinRow}, events)
 		s.announcePin(t, e, req.Announce, &out)
 		return out, nil
 	})
@@ -67,9 +66,8 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 		m.Pinned, m.PinnedAt, m.PinnedBy = false, nil, nil
 		s.replaceMessage(e, &m, e.reactions /* unchanged */)
 		pinRow := &persistence.PinRow{ID: m.ID, Pinned: false}
-		logRow := s.moderationRow(t, m.ID, protocol.LogUnpin, req.Reason, nil /* no metadata */)
 		events := s.pinEvents(t, e, s.messageUnpinnedEvent(t, m.ID, t.Caller.UserID))
-		return s.moderationOutcome(m.ID, "Message unpinned successfully", []persistence.Row{pinRow, logRow}, events), nil
+		return s.moderationOutcome(m.ID, "Message unpinned successfully", []persistence.Row{pinRow}, events), nil
 	})
 }
 

@@ -35,11 +35,11 @@ func TestPins(t *testing.T) {
 	first, second := conv.send(env.users[1], "first"), conv.send(env.users[2], "second")
 	pin := func(id protocol.MessageID) error {
 		conv.now++
-		_, err := do(conv, (*State).pinMessage, mod, protocol.PinMessage{MessageID: id})
+		_, err := doLogged(conv, &protocol.MessagePin.Operation, (*State).pinMessage, mod, protocol.PinMessage{MessageID: id})
 		return err
 	}
 	unpin := func(id protocol.MessageID) error {
-		_, err := do(conv, (*State).unpinMessage, mod, protocol.UnpinMessage{MessageID: id})
+		_, err := doLogged(conv, &protocol.MessageUnpin.Operation, (*State).unpinMessage, mod, protocol.UnpinMessage{MessageID: id})
 		return err
 	}
 	wantError(t, pin(newMessageID()), errNoMessage)

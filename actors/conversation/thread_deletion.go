@@ -16,7 +16,8 @@ func (s *State) removeThread(t turn.Turn, req protocol.RemoveThread) (turn.Outco
 		case e == nil || !e.msg.Ref().HasThread && e.msg.ReplyCount == 0:
 			return turn.Outcome{}, errNoParent
 		case s.rules.Forum() != nil || isEmptied(e.msg):
-			return s.removeAndLog(t, e, r, false /* with its replies */), nil
+			t.Audit.Add("messageCount", nil, 1+e.msg.ReplyCount)
+			return s.removeOne(t, e, r, false /* with its replies */), nil
 		}
 		auditAuthor(t, e.msg.AuthorID)
 		r.saveName(e.msg)
@@ -29,10 +30,7 @@ func (s *State) removeThread(t turn.Turn, req protocol.RemoveThread) (turn.Outco
 		out.Rows = append(out.Rows, &persistence.ClearedThreadRow{
 			First: m.ID, ThroughSeq: s.lastSeq, By: r.By, Reason: r.Reason, Act: r.item.Act,
 		})
-		if m.ReplyCount > 0 { // without a target message: programs would conclude that it was deleted
-			details := protocol.LogDetails{MessageCount: m.ReplyCount}
-			out.Rows = append(out.Rows, s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, req.Reason, details.JSON()))
-		}
+		t.Audit.Add("messageCount", nil, m.ReplyCount)
 		r.storeWith(&out)
 		return out, nil
 	})

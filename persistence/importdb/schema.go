@@ -188,10 +188,16 @@ var (
 		reference("author_id", "app_user", mustExist), reference("parent_message_id", "message", mayBeMissing), column("read", "boolean"),
 		column("dismissed", "boolean"), column("created_at", "timestamptz"))
 
-	ModerationLogs = newTable("moderation_log", nil,
-		reference("community_id", "community", mustExist), reference("moderator_id", "app_user", mayBeMissing), reference("target_user_id", "app_user", mayBeMissing),
-		reference("target_message_id", "message", mayBeMissing), column("action", "text"), column("reason", "text"), column("metadata", "jsonb"),
-		column("created_at", "timestamptz"))
+	// ModerationLogs go to the audit log. Their action is given as the kind.
+	ModerationLogs = newTable("audit_entry", nil,
+		reference("community_id", "community", mustExist), reference("actor_id", "app_user", mayBeMissing),
+		reference("user_id", "app_user", mayBeMissing).storedAs(`coalesce((SELECT id FROM app_user WHERE id = i.user_id),
+			(SELECT author_id FROM message WHERE id = i.target_id))`),
+		reference("target_id", "message", mayBeMissing), column("kind", "text").storedAs(`audit_kind_of(i.kind, i.log_metadata)`),
+		column("reason", "text"), column("log_metadata", "jsonb").storedAs(`coalesce(i.log_metadata, 'null')`),
+		column("created_at", "timestamptz"), computed("act_id", "i.id"), computed("source", "'USER'"),
+		computed("changes", `audit_changes_of(i.log_metadata)`), computed("had_user", `i.kind NOT LIKE '%MESSAGE'`),
+		computed("channel_id", `(SELECT channel_id FROM message WHERE id = i.target_id)`), computed("was_private", `i.kind LIKE '%MESSAGE'`))
 
 	Clips = newTable("replay_clip", nil,
 		reference("user_id", "app_user", mustExist), reference("file_id", "file", mustBeImported), reference("channel_id", "channel", mayBeMissing),

@@ -62,6 +62,12 @@ func reference(name, refTable string, kind referenceKind) tableColumn {
 // computed returns a column whose value is an SQL expression. In the expression, i is the imported row.
 func computed(name, sql string) tableColumn { return tableColumn{name: name, expression: sql} }
 
+// storedAs returns the column with a filter.
+func (c tableColumn) storedAs(sql string) tableColumn {
+	c.filter = sql
+	return c
+}
+
 // Outcome says what has happened to a row.
 type Outcome int
 

@@ -88,3 +88,30 @@ func TestFloods(t *testing.T) {
 		}
 	}
 }
+
+func TestTimeoutSharesActWithCopies(t *testing.T) {
+	author := protocol.UserID{1}
+	for _, isTimeoutFirst := range []bool{true, false} {
+		var repeats Repeats
+		repeat := func() protocol.Repeats {
+			return repeats.Add(&protocol.MessageSeen{Author: author, Message: protocol.NewID[protocol.MessageID](), Fingerprint: 7}, 0)
+		}
+		repeat()
+		repeat()
+		if !isTimeoutFirst {
+			repeats.TakeCopies(author, 7)
+		}
+		timeout := repeats.ActOfTimeout(author)
+		repeat()
+		if _, removal := repeats.TakeCopies(author, 7); removal != timeout {
+			t.Errorf("timeout first %t: the removal is another act than the timeout", isTimeoutFirst)
+		}
+		if repeats.ActOfTimeout(author) == timeout {
+			t.Errorf("timeout first %t: two timeouts are one act", isTimeoutFirst)
+		}
+		repeats.Forget(author)
+		if got := repeat(); got.Copies != 1 {
+			t.Errorf("a pardoned author's next message has %d copies", got.Copies)
+		}
+	}
+}

@@ -44,8 +44,8 @@ func TestBanKicksBotsOfUser(t *testing.T) {
 		SELECT community_id, user_id, now() FROM membership WHERE user_id = $1`)
 	const raiders = `{"communityId":"$community","userIds":["$target"]}`
 	logged := func(b bannedHook) {
-		const kick = `count(*) = 1 FROM moderation_log WHERE target_user_id = $1 AND moderator_id = $2 AND action = $3`
-		if !b.isTrue(kick, b.id("pet"), b.id("me"), protocol.LogKick) {
+		const kick = `count(*) = 1 FROM audit_entry WHERE user_id = $1 AND actor_id = $2 AND kind = $3`
+		if !b.isTrue(kick, b.id("pet"), b.id("me"), protocol.ModerationKick.Name) {
 			b.t.Error("the moderation log lacks the bot's kick")
 		}
 	}

@@ -194,7 +194,8 @@ func TestDiscordMessages(t *testing.T) {
 	b.asAdmin("DELETE", "/api/threads/"+hers.ID.String(), nil, nil)
 	discordCall[any](b, "POST", "/channels/$general/messages/bulk-delete", `{"messages":[$hers,"$sent","1"]}`, "X-Audit-Log-Reason: f%C3%BCr Ruhe")
 	var logged int
-	err := b.scene.stage.db.QueryRow(within(t), `SELECT count(*) FROM moderation_log WHERE community_id = $1 AND reason = 'für Ruhe'`, b.scene.id("community")).Scan(&logged)
+	const count = `SELECT count(*) FROM audit_entry WHERE community_id = $1 AND reason = 'für Ruhe'`
+	err := b.scene.stage.db.QueryRow(within(t), count, b.scene.id("community")).Scan(&logged)
 	if got := b.history("$general", ""); got != "re" || logged != 1 {
 		t.Errorf("after the deletion: %q, and %d entries in the log (%v)", got, logged, err)
 	}

@@ -164,8 +164,8 @@ func (w *leakWalk) leaveTraces() {
 	})
 	w.stage.exec(w.t, `UPDATE saved_message SET remind_at = now() - interval '1 second'`)
 	runJob(w.t, w.stage.db, "reminder.fire")
-	w.stage.exec(w.t, `INSERT INTO moderation_log (id, community_id, action, reason) VALUES ($1, $2, 'DELETE_MESSAGE', 'zorble')`,
-		newID(), w.id("community"))
+	w.stage.exec(w.t, `INSERT INTO audit_entry (id, act_id, community_id, kind, source, was_private, reason)
+		VALUES ($1, $1, $2, 'message.remove', 'USER', true, 'zorble')`, newID(), w.id("community"))
 }
 
 // reading is the answer to a row, and what it reveals beyond the request.

@@ -23,6 +23,7 @@ import (
 var rewrittenByMigrations = map[string]string{
 	"community.rooms_version":         "no release since 1.0.0 reads it",
 	"instance_settings.vapid_subject": "push services refused the default of the first release",
+	"moderation_log.audited":          "the audit log now has every entry",
 	"trash_row.content":               "a kicked member's place in a private channel gains follows_roles",
 }
 

@@ -212,6 +212,8 @@ var changingValues = regexp.MustCompile(strings.Join([]string{
 	`^/api/users/search\?communityId=.* is another list`,
 	// The release had no thumbnails of pictures. Those that were recorded without their bytes now lack these instead.
 	`\.hasThumbnail is true, was false`, `/thumbnail\.(errorCode is "FILE_NOT_FOUND"|message is "File not found")`,
+	// The release didn't count the entry about a raider, which only its moderation log had.
+	`^/api/retention/preview/server.*\.logEntries\.count is 185, was 184`,
 	// These contain times that shiftTimes can't reach.
 	`audit.*\.continuationToken is "`, `\.interaction(_metadata)?\.id is "\d+"`,
 }, "|"))

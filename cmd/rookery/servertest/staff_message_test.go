@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -60,10 +61,22 @@ func (s *reportScene) replyTo(r protocol.Report, reply string) {
 	s.moderator.call("POST", "/api/reports/community/"+s.vars["community"]+"/close", body, nil)
 }
 
+var disableOldTriggers sync.Once
+
+// withoutOldTriggers shows that only nodes of release 1.2.0 need the triggers that change staff messages.
+func (s *reportScene) withoutOldTriggers() *reportScene {
+	disableOldTriggers.Do(func() {
+		for _, name := range []string{"staff_message_of_sanction", "staff_message_follows_ban", "staff_message_follows_trash"} {
+			s.stage.exec(s.t, `CREATE OR REPLACE FUNCTION `+name+`() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'`)
+		}
+	})
+	return s
+}
+
 func TestSanctionsLeaveStaffMessages(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	s := newReportScene(t)
+	s := newReportScene(t).withoutOldTriggers()
 	s.sanction("POST", "warn", s.accused, map[string]any{"reason": "Be kind"})
 	s.accused.awaitEvent("staffMessageUpdated", "Be kind")
 	var record protocol.MemberRecord
@@ -115,7 +128,7 @@ func TestSanctionsLeaveStaffMessages(t *testing.T) {
 func TestRemovalsShareStaffMessage(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	s := newReportScene(t)
+	s := newReportScene(t).withoutOldTriggers()
 	send := func(c *socketClient) string { return c.send(load.MessageBody(s.vars["general"], "a walrus")) }
 	selection := map[string]any{"messageIds": []string{send(s.accused), send(s.accused), send(s.witness)}, "reason": "Off topic"}
 	s.founder.call("POST", "/api/moderation/delete-messages/"+s.vars["general"], selection, nil)

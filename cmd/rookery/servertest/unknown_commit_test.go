@@ -127,7 +127,7 @@ func TestKickWithUnknownCommit(t *testing.T) {
 			t.Fatalf("%s sends as a member: got %d, want success", name, got)
 		}
 
-		breaker.breakAfter("INSERT INTO moderation_log")
+		breaker.breakAfter("INSERT INTO audit_entry")
 		kick := func() (statusCode int) {
 			return status(owner.Call(within(t), "POST", "/api/moderation/kick/"+setup.Community+"/"+id, map[string]any{}, nil))
 		}
