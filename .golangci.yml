@@ -11,6 +11,7 @@ linters:
     - errcheck
     - errorlint
     - exhaustive
+    - forbidigo
     - gocritic
     - govet
     - ineffassign
@@ -32,6 +33,10 @@ linters:
   settings:
     exhaustive:
       default-signifies-exhaustive: true
+    forbidigo:
+      forbid:
+        - pattern: ^strings\.(Replace|ReplaceAll|NewReplacer)$|\.ReplaceAllString
+          msg: build SQL from named fragments, and don't rewrite its text
     lll: # make check runs it apart, for new lines only
       line-length: 140
       tab-width: 4
@@ -68,6 +73,12 @@ linters:
       - path: ^protocol/(alias|channel_permission|component|file|reminder|role|span|user)\.go$
         linters: [lll]
         source: 'baseAlias:|json:"resourceType"|enum:"(message,eventSoon|roles,everyone|BUTTON,|PLAINTEXT,)|rule:"(name,groupName|trim,username)' # a struct tag can't be wrapped
+      - path-except: ^persistence/(backup/|importdb/)?\w+\.go$
+        linters: [forbidigo] # the statements are there
+      - path: _test\.go
+        linters: [forbidigo]
+      - linters: [forbidigo]
+        source: 'lineError\{|likeEscapes =|ToValidUTF8|blob\.Address|"_", " "\)' # these texts are no SQL
       - path: ^protocol/id\.go$
         linters: [revive]
         text: exported type \w+ID should be of the form # one comment says what all the ids are

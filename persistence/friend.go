@@ -17,15 +17,15 @@ const friendshipColumns = `f.id, f.user_a_id, f.user_b_id, f.created_at, f.statu
 const isBetweenUsers = `least(f.user_a_id, f.user_b_id) = least($1::uuid, $2::uuid)
 	AND greatest(f.user_a_id, f.user_b_id) = greatest($1::uuid, $2::uuid)`
 
-// friendships is a subquery with a row for each friend of $1: f.id is the friendship's ID, and f.friend the friend's.
-const friendships = `(
-	SELECT id, user_b_id AS friend FROM friendship WHERE user_a_id = $1 AND status = 'ACCEPTED'
-	UNION ALL
-	SELECT id, user_a_id FROM friendship WHERE user_b_id = $1 AND status = 'ACCEPTED') AS f`
+// friendshipsOf returns a subquery with a row for each friend of a user: f.id is the friendship's ID, and f.friend the friend's.
+func friendshipsOf(user string) string {
+	return `(SELECT id, user_b_id AS friend FROM friendship WHERE user_a_id = ` + user + ` AND status = 'ACCEPTED'
+		UNION ALL SELECT id, user_a_id FROM friendship WHERE user_b_id = ` + user + ` AND status = 'ACCEPTED') AS f`
+}
 
 var (
 	selectFriends = query(`
-		SELECT ` + publicUserColumns + `, f.id FROM ` + friendships + ` JOIN app_user u ON u.id = f.friend
+		SELECT ` + publicUserColumns + `, f.id FROM ` + friendshipsOf("$1") + ` JOIN app_user u ON u.id = f.friend
 		ORDER BY ` + byUsername + ` LIMIT $2`)
 
 	selectSentRequests     = selectRequests("user_a_id")
@@ -46,7 +46,7 @@ var (
 	// selectBannedFromAny returns whether $1 is banned from a community of one of the users $2, and shares no other with them.
 	selectBannedFromAny = anyRecipient(isBannedFromCommunityOf("recipient", "sender") + ` AND NOT ` + shareCommunity("recipient", "sender"))
 
-	selectWantsRequestAlerts = query(`
+	selectNotifiesOfRequests = query(`
 		SELECT NOT EXISTS (SELECT FROM user_notification_settings WHERE user_id = $1 AND NOT friend_request_notifications)`)
 
 	selectIsPlaceholder = query(`SELECT placeholder FROM app_user WHERE id = $1`)
@@ -61,8 +61,9 @@ var (
 // selectRequests returns the query for the friend requests that have the user $1 in the given column.
 func selectRequests(column string) string {
 	return query(`
-		SELECT ` + friendshipColumns + `, ` + userColumns("a") + `, ` + userColumns("b") + `
-		FROM friendship f JOIN app_user a ON a.id = f.user_a_id JOIN app_user b ON b.id = f.user_b_id
+		SELECT ` + friendshipColumns + `, a.*, b.* FROM friendship f
+		JOIN (SELECT ` + publicUserColumns + ` FROM app_user u) AS a ON a.id = f.user_a_id
+		JOIN (SELECT ` + publicUserColumns + ` FROM app_user u) AS b ON b.id = f.user_b_id
 		WHERE f.` + column + ` = $1 AND f.status = 'PENDING' ORDER BY f.created_at DESC, f.id LIMIT $2`)
 }
 
@@ -140,9 +141,9 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 	return f, db.alertIfOverBudget(ctx, f.UserAID, TranslateError(err, "request friend"))
 }
 
-// WantsFriendRequestAlerts returns a user's setting friendRequestNotifications, which is on by default.
-func (db *DB) WantsFriendRequestAlerts(ctx context.Context, user protocol.UserID) (bool, error) {
-	return readRowOrZero(ctx, db, "read the setting for friend requests", pgx.RowTo[bool], selectWantsRequestAlerts, user)
+// WantsFriendRequestNotifications returns a user's setting friendRequestNotifications, which is on by default.
+func (db *DB) WantsFriendRequestNotifications(ctx context.Context, user protocol.UserID) (bool, error) {
+	return readRowOrZero(ctx, db, "read the setting for friend requests", pgx.RowTo[bool], selectNotifiesOfRequests, user)
 }
 
 var errFriendRequestNotAllowed = protocol.Forbidden(protocol.ReasonFriendRequestNotAllowed, "Cannot send friend request to this user")
@@ -223,9 +224,10 @@ var (
 
 	deleteBlock = query(`DELETE FROM user_block WHERE blocker_id = $1 AND blocked_id = $2`)
 
-	selectBlocked = query(`
+	blockedUsers = `
 		SELECT ` + publicUserColumns + ` FROM user_block x JOIN app_user u ON u.id = x.blocked_id
-		WHERE x.blocker_id = $1 ORDER BY ` + byUsername + ` LIMIT $2`)
+		WHERE x.blocker_id = $1 ORDER BY ` + byUsername
+	selectBlocked = query(blockedUsers + ` LIMIT $2`)
 
 	// selectGroupBlocked returns whether a block applies to the group $1. A block between two users applies to their
 	// one-to-one conversation, even if one has left it, and to other groups with only these two members.

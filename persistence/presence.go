@@ -11,20 +11,18 @@ import (
 // maxAcquaintances limits the friends in selectPresenceAudience, and the users that selectAcquaintances returns.
 const maxAcquaintances = 2000
 
-// acquaintances selects the IDs of the user $1, of $1's friends (subquery friendships), and of the members of $1's groups.
-const acquaintances = `
-	SELECT friend FROM ` + friendships + `
-	UNION SELECT other.user_id FROM direct_message_group_member own JOIN direct_message_group_member other ON other.group_id = own.group_id
-		WHERE own.user_id = $1
-	UNION SELECT $1`
+// acquaintances selects the IDs of the user $1, of $1's friends, and of the members of $1's groups.
+var acquaintances = `SELECT friend FROM ` + friendshipsOf("$1") + ` UNION ` + groupMatesOf("$1") + ` UNION SELECT $1`
 
 var (
-	// selectPresenceAudience returns the topics of the groups of the user $1, and of up to $2 friends. forEachUser rewrites
-	// the query for an array of users. The numbers are protocol.TopicKinds: 4 is a group, 1 is a user. 0 is a member of a group.
-	selectPresenceAudience = query(forEachUser(`
-		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
-		UNION ALL SELECT 0, user_id FROM (` + selectGroupMates + `) AS mates
-		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT (SELECT $2::bigint))`))
+	// selectPresenceAudience returns the topics of the groups of each of the users $1, and of up to $2 friends.
+	// The numbers are protocol.TopicKinds: 4 is a group, 1 is a user. 0 is a member of a group.
+	selectPresenceAudience = query(`
+		SELECT u.id, audience.* FROM unnest(` + usersArg + `) AS u (id), LATERAL (
+			SELECT 4, group_id FROM direct_message_group_member WHERE user_id = u.id
+			UNION ALL SELECT 0, user_id FROM (` + groupMatesOf("u.id") + `) AS mates
+			UNION ALL (SELECT 1, friend FROM ` + friendshipsOf("u.id") + ` LIMIT (SELECT $2::bigint))
+		) AS audience`)
 
 	// selectVisibleUsers reads a VisibleUser for each of the users $2 who shares a community with $1, or is an acquaintance.
 	selectVisibleUsers = query(`

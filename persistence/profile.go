@@ -28,13 +28,16 @@ var (
 
 	selectGroupIDs = query(`SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY group_id`)
 
-	selectFriendIDs = query(`SELECT f.friend FROM ` + friendships + ` LIMIT $2`)
+	selectFriendIDs = query(`SELECT f.friend FROM ` + friendshipsOf("$1") + ` LIMIT $2`)
 
-	// selectGroupMates lists the members of the groups of the user $1, who is among them.
-	selectGroupMates = query(`
-		SELECT DISTINCT mate.user_id FROM direct_message_group_member own
-		JOIN direct_message_group_member mate ON mate.group_id = own.group_id WHERE own.user_id = $1`)
+	selectGroupMates = query(groupMatesOf("$1"))
 )
+
+// groupMatesOf returns a query for the members of the groups of a user, who is among them.
+func groupMatesOf(user string) string {
+	return `SELECT DISTINCT mate.user_id FROM direct_message_group_member own
+		JOIN direct_message_group_member mate ON mate.group_id = own.group_id WHERE own.user_id = ` + user
+}
 
 // ProfileChange has the new values of a profile. A field changes only if its patch is Given. A given patch with a nil
 // Value clears the field. A cleared display name is replaced by the username.

@@ -51,8 +51,8 @@ type PublicCursor struct {
 }
 
 // isPublicWithPost is isPublic for the message m, which may be a reply.
-var isPublicWithPost = isPublic("m") + `
-	AND (m.parent_message_id IS NULL OR (SELECT ` + hasPublicPage("post") + ` FROM message post WHERE post.id = m.parent_message_id))`
+var isPublicWithPost = isPublic + `
+	AND (m.parent_message_id IS NULL OR (SELECT ` + hasPublicPage + ` FROM (SELECT * FROM message WHERE id = m.parent_message_id) AS m))`
 
 // publicPosts returns a query that checks up to $4 candidates in their order, and stops after $3 public posts. It also selects
 // the last possible candidate if it gets that far, so that the next page can continue there.
@@ -61,7 +61,7 @@ func publicPosts(candidates string) string {
 		SELECT page.* FROM published, LATERAL (
 			SELECT * FROM (
 				SELECT position, id,
-					(SELECT m.parent_message_id IS NULL AND ` + hasPublicPage("m") + `
+					(SELECT m.parent_message_id IS NULL AND ` + hasPublicPage + `
 						FROM message m WHERE m.id = candidate.id) AS is_public,
 					row_number() OVER () = $4 AS is_last
 				FROM (` + candidates + ` LIMIT $4) AS candidate (position, id, at) WHERE at >= lower(published.periods) OFFSET 0
@@ -85,9 +85,11 @@ var (
 	selectPublicThread = query(withPublished(`c.id = $1`) + `
 		SELECT thread.id FROM published, message post, json_extract_path_text(post.extra, 'thread', 'answerId') AS answer_id, LATERAL (
 			SELECT post.id, NULL AS seq UNION ALL
-			SELECT m.id, m.seq FROM (SELECT * FROM message WHERE parent_message_id = post.id ORDER BY seq LIMIT $3) AS m WHERE ` + isPublic("m") + `
+			SELECT m.id, m.seq FROM (SELECT * FROM message WHERE parent_message_id = post.id ORDER BY seq LIMIT $3) AS m
+			WHERE ` + isPublic + `
 		) AS thread
-		WHERE post.id = (SELECT coalesce(parent_message_id, id) FROM message WHERE id = $2) AND ` + hasPublicPage("post") + `
+		WHERE post.id = (SELECT coalesce(parent_message_id, id) FROM message WHERE id = $2)
+			AND (SELECT ` + hasPublicPage + ` FROM message m WHERE m.id = post.id)
 		ORDER BY thread.id <> post.id, thread.id::text IS DISTINCT FROM answer_id, thread.seq`)
 
 	selectPublicMessages = query(withPublished(`c.id = ANY ($1::uuid[])`) + `
@@ -101,15 +103,15 @@ var (
 			m.sent_at, greatest(m.edited_at, nullif(` + namedAt + `, m.sent_at)), m.spans, m.extra,
 			(SELECT json_agg((` + attachmentText + `)::json ORDER BY a.position, a.id)
 				FROM ` + filesOfMessage + ` AND ` + isPublicFile + `),
-			(SELECT count(*) FROM (SELECT * FROM message WHERE parent_message_id = m.id ORDER BY seq DESC LIMIT $3) AS reply
-				WHERE ` + isPublic("reply") + `),
-			` + isStaffOf("m.author_id", "published.community_id") + `, ` + isOrphaned("m") + `,
+			(SELECT count(*) FROM (SELECT * FROM message WHERE parent_message_id = m.id ORDER BY seq DESC LIMIT $3) AS m
+				WHERE ` + isPublic + `),
+			` + isStaffOf("m.author_id", "published.community_id") + `, ` + isOrphaned + `,
 			coalesce((SELECT m.extra -> 'thread' ->> 'name' FROM orphaned_post o
 				WHERE o.message_id = m.id AND ` + namedAt + ` > o.orphaned_at AND published.periods @> ` + namedAt + `), '')
 		FROM published, message m,
 			LATERAL (SELECT max(ended_at) FROM ended_name WHERE community_id = published.community_id AND user_id = m.author_id) AS ended (at)
 		WHERE m.id = ANY ($2::uuid[])
-			AND CASE WHEN m.parent_message_id IS NULL THEN ` + hasPublicPage("m") + ` ELSE ` + isPublicWithPost + ` END
+			AND CASE WHEN m.parent_message_id IS NULL THEN ` + hasPublicPage + ` ELSE ` + isPublicWithPost + ` END
 		ORDER BY array_position($2::uuid[], m.id)`)
 
 	selectPublicFile = query(withPublished(`c.id = (SELECT channel_id FROM message WHERE id = $1)`) + `

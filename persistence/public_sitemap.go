@@ -51,9 +51,9 @@ var (
 	selectSitemapPosts = query(withPublished(`c.id = $1`) + `
 		SELECT post.* FROM published, LATERAL (
 			SELECT coalesce(m.parent_message_id, m.id) AS id, max(` + changedAt + `) FROM message m
-			WHERE m.channel_id = $1 AND m.seq >= $2::bigint * $3 AND m.seq < ($2::bigint + 1) * $3 AND ` + isPublic("m") + ` GROUP BY 1 OFFSET 0
+			WHERE m.channel_id = $1 AND m.seq >= $2::bigint * $3 AND m.seq < ($2::bigint + 1) * $3 AND ` + isPublic + ` GROUP BY 1 OFFSET 0
 		) AS post
-		WHERE (SELECT ` + hasPublicPage("m") + ` AND NOT ` + hasNewAuthor + ` FROM message m WHERE m.id = post.id) ORDER BY post.id`)
+		WHERE (SELECT ` + hasPublicPage + ` AND NOT ` + hasNewAuthor + ` FROM message m WHERE m.id = post.id) ORDER BY post.id`)
 )
 
 // Sitemaps lists the sitemaps of all published channels.

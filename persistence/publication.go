@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"strings"
 
 	"github.com/jackc/pgx/v5"
 
@@ -33,43 +32,37 @@ func withPeriods(condition string) string {
 		FROM channel c, coalesce(c.publication, c.former_publication) AS options WHERE ` + condition + `)`
 }
 
-// isPublic returns an SQL condition: the message with this alias is in the row "published", and visitors can read it. For a
-// reply, hasPublicPage must also hold for the post.
+// isPublic is an SQL condition: the message m is in the row "published", and visitors can read it. For a reply, hasPublicPage
+// must also hold for the post. To check another message, a subquery names that one m.
 //
 // Placeholders and accounts that are being deleted count as banned. The messages of a deleted account are hidden, because
 // its choice is no longer known. A forward has the words of someone who wrote them elsewhere.
-func isPublic(alias string) string {
-	return strings.ReplaceAll(`(m.channel_id = published.id AND m.deleted_at IS NULL
-		AND published.periods @> m.sent_at AND published.periods @> coalesce(m.edited_at, m.sent_at)
-		AND published.periods @> coalesce(`+namedAt+`, m.sent_at)
-		AND num_nonnulls(m.extra -> 'forwarded', m.extra -> 'announces', m.extra -> 'thread' -> 'emptied') = 0
-		AND NOT `+RowExists(`FROM cleared_thread t WHERE t.message_id = m.parent_message_id AND t.through_seq >= m.seq`)+`
-		AND (published.includes_bots OR m.extra -> 'webhookId' IS NULL)
-		AND coalesce((
-			SELECT NOT u.banned AND u.public_as <> 'hidden' AND (published.includes_bots OR NOT u.bot) AND (u.publishes_imported OR NOT `+wasImported+`)
-			FROM app_user u WHERE u.id = m.author_id
-		), m.extra -> 'webhookId' IS NOT NULL AND NOT `+wasImported+`)) IS TRUE`, "m.", alias+".")
-}
+var isPublic = `(m.channel_id = published.id AND m.deleted_at IS NULL
+	AND published.periods @> m.sent_at AND published.periods @> coalesce(m.edited_at, m.sent_at)
+	AND published.periods @> coalesce(` + namedAt + `, m.sent_at)
+	AND num_nonnulls(m.extra -> 'forwarded', m.extra -> 'announces', m.extra -> 'thread' -> 'emptied') = 0
+	AND NOT ` + RowExists(`FROM cleared_thread t WHERE t.message_id = m.parent_message_id AND t.through_seq >= m.seq`) + `
+	AND (published.includes_bots OR m.extra -> 'webhookId' IS NULL)
+	AND coalesce((
+		SELECT NOT u.banned AND u.public_as <> 'hidden' AND (published.includes_bots OR NOT u.bot)
+			AND (u.publishes_imported OR NOT ` + wasImported + `)
+		FROM app_user u WHERE u.id = m.author_id
+	), m.extra -> 'webhookId' IS NOT NULL AND NOT ` + wasImported + `)) IS TRUE`
 
-// hasPublicPage returns an SQL condition like isPublic, for the first message of a post. A post that was public when its
+// hasPublicPage is an SQL condition like isPublic, for the first message of a post. A post that was public when its
 // author deleted the account keeps its page for the replies, but not its content.
-func hasPublicPage(alias string) string {
-	replies := `(SELECT * FROM message WHERE parent_message_id = ` + alias + `.id ORDER BY seq LIMIT 100) AS kept`
-	return `(` + isPublic(alias) + ` OR ` + isOrphaned(alias) + ` AND ` + alias + `.channel_id = published.id
-		AND ` + alias + `.deleted_at IS NULL AND published.periods @> ` + alias + `.sent_at
-		AND ` + RowExists(`FROM `+replies+` WHERE `+isPublic("kept")) + `)`
-}
+var hasPublicPage = `(` + isPublic + ` OR ` + isOrphaned + ` AND m.channel_id = published.id
+	AND m.deleted_at IS NULL AND published.periods @> m.sent_at
+	AND ` + RowExists(`FROM (SELECT * FROM message WHERE parent_message_id = m.id ORDER BY seq LIMIT 100) AS m WHERE `+isPublic) + `)`
 
-func isOrphaned(alias string) string {
-	return RowExists(`FROM orphaned_post o WHERE o.message_id = ` + alias + `.id`)
-}
+var isOrphaned = RowExists(`FROM orphaned_post o WHERE o.message_id = m.id`)
 
 // recordOrphanedPosts must run before the deletion of the account $1 hides its messages. Replies to a hidden post can repeat
 // it, so they stay hidden.
 var recordOrphanedPosts = query(withPeriods(`c.forum IS NOT NULL AND c.public_periods IS NOT NULL`) + `
 	INSERT INTO orphaned_post (message_id)
 	SELECT m.id FROM published JOIN message m ON m.channel_id = published.id
-	WHERE m.author_id = $1 AND m.parent_message_id IS NULL AND ` + isPublic("m") + ` FOR KEY SHARE OF m ON CONFLICT DO NOTHING`)
+	WHERE m.author_id = $1 AND m.parent_message_id IS NULL AND ` + isPublic + ` FOR KEY SHARE OF m ON CONFLICT DO NOTHING`)
 
 const namedAt = `(m.extra -> 'thread' ->> 'namedAt')::timestamptz`
 

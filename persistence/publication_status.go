@@ -16,7 +16,7 @@ var (
 		SELECT posts.*, (invite.registers AND NOT invite.is_full) IS TRUE, coalesce(invite.daily_limit, 0),
 			(SELECT count(*) FROM invite_registration WHERE is_visitor AND inviter_id = invite.created_by AND ` + isWithinDay("now()") + `)
 		FROM published JOIN channel c USING (id) LEFT JOIN LATERAL (` + visitorInvite + `) AS invite ON true, LATERAL (
-			SELECT count(*), count(*) FILTER (WHERE ` + hasPublicPage("m") + `),
+			SELECT count(*), count(*) FILTER (WHERE ` + hasPublicPage + `),
 				count(*) FILTER (WHERE NOT (published.periods + c.private_periods) @> m.sent_at),
 				count(*) FILTER (WHERE u.placeholder AND NOT u.bot), count(*) FILTER (WHERE ` + isUndecided + ` AND ` + wasImported + `)
 			FROM (

@@ -23,13 +23,22 @@ var datedKinds = []discord.Kind{
 	discord.KindEmoji, discord.KindSticker, discord.KindWebhook, discord.KindEvent,
 }
 
-// forDatedKinds repeats an SQL fragment for each of datedKinds, with the kind in place of KIND.
-func forDatedKinds(fragment string) string {
+// forDatedKinds joins the SQL fragments of all datedKinds. A kind is also the name of its table.
+func forDatedKinds(fragment func(kind string) string) string {
 	var b strings.Builder
 	for _, kind := range datedKinds {
-		b.WriteString(strings.ReplaceAll(fragment, "KIND", string(kind)))
+		b.WriteString(fragment(string(kind)))
 	}
 	return b.String()
+}
+
+func whenKindThenCreatedAt(kind string) string {
+	return ` WHEN '` + kind + `' THEN (SELECT created_at FROM ` + kind + ` WHERE id = n.target)`
+}
+
+func unionUnusedSnowflakes(kind string) string {
+	return ` UNION ALL SELECT id, kind FROM snowflake s
+		WHERE kind = '` + kind + `' AND NOT EXISTS (SELECT FROM ` + kind + ` WHERE id = s.target)`
 }
 
 // discordRows is an SQL expression for FROM: the import_rows r that have an ID from Discord.
@@ -50,7 +59,7 @@ var (
 			FROM ` + discordRows + ` JOIN import_row claim ON claim.kind = '` + ClaimedPlaceholder + `' AND claim.id = r.id
 			WHERE r.kind = 'app_user' AND claim.foreign_id = ANY ($2::uuid[]::text[]) GROUP BY claim.foreign_id
 		)
-		SELECT CASE n.kind` + forDatedKinds(` WHEN 'KIND' THEN (SELECT created_at FROM KIND WHERE id = n.target)`) + ` END,
+		SELECT CASE n.kind` + forDatedKinds(whenKindThenCreatedAt) + ` END,
 			coalesce((SELECT r.foreign_id FROM ` + discordRows + ` WHERE r.kind = n.kind AND r.id = n.target), claimed.foreign_id, '')
 		FROM unnest($1::text[], $2::uuid[]) WITH ORDINALITY AS n (kind, target, position)
 		LEFT JOIN claimed ON n.kind = 'app_user' AND claimed.account = n.target::text ORDER BY n.position`)
@@ -81,7 +90,7 @@ var (
 	deleteUnusedSnowflakes = query(`
 		DELETE FROM snowflake WHERE (id, kind) IN (
 			SELECT id, kind FROM snowflake s WHERE kind = 'thread' AND NOT EXISTS (SELECT FROM message WHERE id = s.target)` +
-		forDatedKinds(` UNION ALL SELECT id, kind FROM snowflake s WHERE kind = 'KIND' AND NOT EXISTS (SELECT FROM KIND WHERE id = s.target)`) + `
+		forDatedKinds(unionUnusedSnowflakes) + `
 			LIMIT $1)`)
 
 	selectLabels = query(`

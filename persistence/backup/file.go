@@ -26,22 +26,17 @@ type storedFile struct {
 }
 
 // selectFiles returns the uploaded files and thumbnails that the database names, each path once. Smaller versions of
-// pictures are not among them: the server makes them on demand. The placeholders are for keptFiles and quarantinedFiles.
-const selectFiles = `
-	SELECT storage_type, path, max(size) AS size, max(checksum) AS checksum FROM (
-		SELECT storage_type, storage_path AS path, size, checksum FROM file WHERE (%[1]s)
+// pictures are not among them: the server makes them on demand.
+func (c *creator) selectFiles() string {
+	return `SELECT storage_type, path, max(size) AS size, max(checksum) AS checksum FROM (
+		SELECT storage_type, storage_path AS path, size, checksum FROM file WHERE (` + c.keptFiles() + `)
 		UNION ALL
-		SELECT storage_type, thumbnail_path, 0, '' FROM file WHERE (%[1]s) AND thumbnail_path <> ''
-		%[2]s
+		SELECT storage_type, thumbnail_path, 0, '' FROM file WHERE (` + c.keptFiles() + `) AND thumbnail_path <> ''
+		` + c.quarantinedFiles() + `
 	) AS stored GROUP BY storage_type, path ORDER BY storage_type, path`
+}
 
-// The list of files may be too long for the memory of this process, and copying the files takes longer than a
-// transaction should. So Postgres keeps the list after the transaction (WITH HOLD), until the connection ends.
-const (
-	declareFiles = `DECLARE backup_file CURSOR WITH HOLD FOR ` + selectFiles
-	fetchFiles   = `FETCH 1000 FROM backup_file`
-	countFiles   = `SELECT storage_type, count(*), sum(size)::bigint FROM (` + selectFiles + `) AS f GROUP BY storage_type`
-)
+const fetchFiles = `FETCH 1000 FROM backup_file`
 
 // keptFiles returns the condition for the files whose bytes are kept. A database that is not upgraded yet lacks some tables.
 func (c *creator) keptFiles() string {
@@ -75,7 +70,8 @@ func (c *creator) omits(storageType string) bool {
 func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	var storageType string
 	var count, size int64
-	rows, _ := tx.Query(ctx, fmt.Sprintf(countFiles, c.keptFiles(), c.quarantinedFiles())) // ForEachRow returns the error
+	countFiles := `SELECT storage_type, count(*), sum(size)::bigint FROM (` + c.selectFiles() + `) AS f GROUP BY storage_type`
+	rows, _ := tx.Query(ctx, countFiles) // ForEachRow returns the error
 	_, err := pgx.ForEachRow(rows, []any{&storageType, &count, &size}, func() error {
 		if !slices.Contains(c.Blobs.StorageTypes(), storageType) {
 			return fmt.Errorf("some files are in a storage of type %s: give its --blob-url", storageType)
@@ -91,7 +87,9 @@ func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	if err != nil {
 		return err
 	}
-	_, err = tx.Exec(ctx, fmt.Sprintf(declareFiles, c.keptFiles(), c.quarantinedFiles()))
+	// The list of files may be too long for the memory of this process, and copying the files takes longer than a
+	// transaction should. So Postgres keeps the list after the transaction (WITH HOLD), until the connection ends.
+	_, err = tx.Exec(ctx, `DECLARE backup_file CURSOR WITH HOLD FOR `+c.selectFiles())
 	return err
 }
 

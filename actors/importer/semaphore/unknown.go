@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/jackc/pgx/v5"
@@ -154,11 +155,14 @@ func (s *source) reportRows(ctx context.Context, to *importer.Store, table strin
 	return err
 }
 
-// countChosen is an SQL aggregate for the column %[1]s of the table $1, whose name is the argument %[2]d. It doesn't count what
+// countChosen returns an SQL aggregate for a column of the table $1, whose name is also the given argument. It doesn't count what
 // nobody has entered: NULL, empty values, and a constant default. It compares texts, so that it never runs the default's SQL.
-const countChosen = `count(t.%[1]s) FILTER (WHERE t.%[1]s::text NOT IN ('', '{}', '[]', 'null') AND t.%[1]s::text IS DISTINCT FROM (
-	SELECT regexp_replace(column_default, '^''(.*)''::.*$', '\1') FROM information_schema.columns
-	WHERE table_schema = current_schema() AND table_name::text = $1 AND column_name::text = $%[2]d))`
+func countChosen(column string, argument int) string {
+	value := `t.` + quote(column) + `::text`
+	return `count(*) FILTER (WHERE ` + value + ` NOT IN ('', '{}', '[]', 'null') AND ` + value + ` IS DISTINCT FROM (
+		SELECT regexp_replace(column_default, '^''(.*)''::.*$', '\1') FROM information_schema.columns
+		WHERE table_schema = current_schema() AND table_name::text = $1 AND column_name::text = $` + strconv.Itoa(argument) + `))`
+}
 
 func (s *source) reportColumns(ctx context.Context, to *importer.Store, table string, known []string) error {
 	var unknown, counters []string
@@ -166,7 +170,7 @@ func (s *source) reportColumns(ctx context.Context, to *importer.Store, table st
 	for _, name := range slices.Sorted(maps.Keys(s.columns[table])) {
 		if !slices.Contains(known, name) {
 			unknown, args = append(unknown, name), append(args, name)
-			counters = append(counters, fmt.Sprintf(countChosen, quote(name), len(args)))
+			counters = append(counters, countChosen(name, len(args)))
 		}
 	}
 	if len(unknown) == 0 {
