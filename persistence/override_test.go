@@ -44,21 +44,3 @@ func TestMessagesFromWhileHiddenAreNotUnread(t *testing.T) {
 	r.exec(`INSERT INTO read_receipt (id, user_id, channel_id, last_read_seq, last_read_sent_at) VALUES (gen_random_uuid(), $1, $2, 1, now())`, r.me, r.channel)
 	want("a user who has been there before", 4)
 }
-
-// The statements below are those of nodes without overrides.
-func TestHiddenChannelForOlderNodes(t *testing.T) {
-	t.Parallel()
-	r := newReader(t)
-	r.exec(`INSERT INTO channel_membership (id, user_id, channel_id) VALUES (gen_random_uuid(), $1, $2)`, r.me, r.channel)
-	r.hideExceptFor(protocol.RoleID{2})
-	if r.count(`SELECT count(*) FROM channel WHERE is_private`) != 1 {
-		t.Error("a hidden channel must be private")
-	}
-	reads := func() bool { return r.count(`SELECT count(*) FROM readable_channels($1)`, r.me) > 0 }
-	if r.exec(`UPDATE channel SET name = 'renamed', is_private = true`); reads() || r.count(`SELECT count(*) FROM channel WHERE private_by_override`) != 1 {
-		t.Error("renaming has changed who sees the channel")
-	}
-	if r.exec(`UPDATE channel SET is_private = false`); !reads() {
-		t.Error("a channel that was made public is still hidden")
-	}
-}

@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"reflect"
 	"slices"
 
 	"github.com/jackc/pgx/v5"
@@ -11,8 +12,8 @@ import (
 
 // In milliseconds.
 const (
-	eventReminderLead = 15 * 60 * 1000 // before the start
-	eventChangePause  = 5 * 60 * 1000  // after a change was announced, further ones are collected this long, unless the start is near
+	eventReminderLead   = 15 * 60 * 1000 // before the start
+	eventChangeCooldown = 5 * 60 * 1000  // after a change was announced, further ones are collected this long, unless the start is near
 )
 
 // startsSoon is an SQL condition: the event e starts between $1, which is now, and $2.
@@ -67,7 +68,33 @@ var (
 		INSERT INTO event_reminder (event_id, pending_kind, changed_at)
 		SELECT e.id, 'eventChannelDeleted', now() FROM scheduled_event e WHERE e.channel_id = $1 AND ` + isOpenEvent + ` FOR NO KEY UPDATE
 		ON CONFLICT (event_id) DO UPDATE SET pending_kind = excluded.pending_kind, changed_at = now()`)
+
+	// recordEventChange keeps the start that members last heard of, until they are told the new one.
+	recordEventChange = query(`
+		INSERT INTO event_reminder AS p (event_id, former_start, pending_kind, changed_at) VALUES ($1, $2, nullif($3, ''), $4)
+		ON CONFLICT (event_id) DO UPDATE SET former_start = coalesce(p.former_start, $2),
+			pending_kind = coalesce(excluded.pending_kind, p.pending_kind), changed_at = $4`)
 )
+
+// queueReminder records what the interested members must hear of a change.
+func (c *EventChange) queueReminder(b *pgx.Batch) {
+	before, after := &c.Before, &c.After
+	var formerStart protocol.Instant
+	if c.IsRescheduled {
+		formerStart = before.Current.StartsAt
+	}
+	hasStarted := before.Status == protocol.StatusScheduled && after.Status == protocol.StatusActive
+	var kind string
+	switch {
+	case hasStarted && after.ChannelID != nil && after.UpdatedAt > after.Current.StartsAt: // an event at a location starts by the clock
+		kind = protocol.ReminderEventStarted
+	case !reflect.DeepEqual(before.ChannelID, after.ChannelID) || before.Location != after.Location:
+		kind = protocol.ReminderEventRelocated
+	}
+	if formerStart != 0 || kind != "" {
+		b.Queue(recordEventChange, after.ID, formerStart, kind, after.UpdatedAt)
+	}
+}
 
 // dueEvent is an event with its row of event_reminder, in which zero means null.
 type dueEvent struct {
@@ -76,7 +103,7 @@ type dueEvent struct {
 	StartsAt   protocol.Instant
 	Exceptions []protocol.Occurrence
 
-	RemindedStart, FormerStart, ChangedAt, PausedUntil protocol.Instant
+	RemindedStart, FormerStart, ChangedAt, CooldownEnd protocol.Instant
 
 	PendingKind string
 
@@ -98,7 +125,9 @@ func (r reminderRound) isRelevant(now protocol.Instant) bool {
 
 // beginRound chooses the reminder to send. There is none if the changes have undone each other, or the event has ended since.
 func (e *dueEvent) beginRound(now protocol.Instant) {
-	former, pending, dueAt := e.FormerStart, e.PendingKind, max(e.ChangedAt, e.PausedUntil)
+	former := e.FormerStart
+	pending := e.PendingKind
+	dueAt := max(e.ChangedAt, e.CooldownEnd)
 	e.FormerStart, e.PendingKind = 0, ""
 	isMoved, isRelocated := former != 0 && e.StartsAt != former, pending == protocol.ReminderEventRelocated
 	cancelsFormer := func(o protocol.Occurrence) bool { return o.IsCanceled && o.StartsAt == former }
@@ -113,7 +142,8 @@ func (e *dueEvent) beginRound(now protocol.Instant) {
 		e.RemindedStart = e.StartsAt
 	case former != 0 && (e.Status == protocol.StatusCanceled || slices.ContainsFunc(e.Exceptions, cancelsFormer)):
 		e.Round = reminderRound{Kind: protocol.ReminderEventCanceled, Start: former, DueAt: dueAt}
-		e.PausedUntil, e.PendingKind = now+eventChangePause, pending // the other dates may have a new place
+		e.CooldownEnd = now+eventChangeCooldown
+		e.PendingKind = pending // the other dates may have a new place
 	case e.Status == protocol.StatusCanceled || e.Status == protocol.StatusCompleted:
 	case isMoved && isRelocated:
 		e.beginChangeRound(protocol.ReminderEventMovedAndRelocated, dueAt, now)
@@ -126,7 +156,8 @@ func (e *dueEvent) beginRound(now protocol.Instant) {
 
 func (e *dueEvent) beginChangeRound(kind string, dueAt, now protocol.Instant) {
 	e.Round = reminderRound{Kind: kind, Start: e.StartsAt, DueAt: dueAt}
-	e.PausedUntil, e.RemindedStart = now+eventChangePause, 0
+	e.CooldownEnd = now+eventChangeCooldown
+	e.RemindedStart = 0
 	if e.StartsAt > now && e.StartsAt <= now+eventReminderLead { // this round is also the reminder of the start
 		e.RemindedStart, e.Round.DueAt = e.StartsAt, now
 	}
@@ -165,7 +196,7 @@ func (e *dueEvent) fireBatch(
 			next = reminderRound{r.Kind, r.Start, r.DueAt, e.Batch[reminderBatch-1]}
 		}
 	}
-	_, err = tx.Exec(ctx, upsertEventReminder, e.ID, e.RemindedStart, e.FormerStart, e.PausedUntil,
+	_, err = tx.Exec(ctx, upsertEventReminder, e.ID, e.RemindedStart, e.FormerStart, e.CooldownEnd,
 		next.Kind, next.Start, next.DueAt, next.After, e.PendingKind)
 	return fired, err
 }

@@ -84,12 +84,14 @@ func (r *reminded) inbox() []protocol.Reminder {
 }
 
 // replaceEvent leaves one event in the channel, which the user is interested in.
-func (r *reminded) replaceEvent(start int) {
+func (r *reminded) replaceEvent(start int) protocol.AnyID {
 	r.t.Helper()
+	id := protocol.NewID[protocol.AnyID]()
 	r.exec(`DELETE FROM scheduled_event`)
 	r.exec(`INSERT INTO scheduled_event (id, community_id, channel_id, name, schedule, original_start, starts_at)
-		SELECT gen_random_uuid(), community_id, id, 'event', '{}', $2, $2 FROM channel WHERE id = $1`, r.channel, r.at(start))
-	r.exec(`INSERT INTO event_interest (event_id, user_id) SELECT id, $1 FROM scheduled_event`, r.me)
+		SELECT $3, community_id, id, 'event', '{}', $2, $2 FROM channel WHERE id = $1`, r.channel, r.at(start), id)
+	r.exec(`INSERT INTO event_interest (event_id, user_id) VALUES ($1, $2)`, id, r.me)
+	return id
 }
 
 // A message and an event are due. Something changes before they fire, or between that and the push.
@@ -233,25 +235,51 @@ func TestEventReminderTiming(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
 	const (
-		keep   = `starts_at = $1` // also how a repeating event gets to its next date
-		move   = keep + `, rescheduled_at = coalesce(rescheduled_at, now()) + interval '1 second'`
-		cancel = move + `, status = 'canceled'`
-		skip   = move + `, exceptions = jsonb_build_array(jsonb_build_object('startsAt', starts_at, 'isCanceled', true))`
+		keep = 0 // also how a repeating event gets to its next date
 
-		newPlace = `, location = location || 'x'`
-		relocate = keep + newPlace
-		begin    = keep + `, status = 'active', updated_at = starts_at + interval '1 minute'`
+		move = 1 << iota
+		rename
+		relocate
+		begin
+		canceled
+		skipped
+
+		cancel = move + canceled
+		skip   = move + skipped
 	)
 	type step struct {
 		minute int
-		change string
+		change int
 		start  int
 		want   string // the kind, and the start that it names
 	}
 	soon := step{45, keep, 60, "Soon 60"}
 	r := newReminded(t)
+	r.exec(`DROP FUNCTION record_event_change, record_pending_reminder CASCADE`) // their triggers are only for nodes of 1.2.0
+	store := func(id protocol.AnyID, s step) {
+		stored, err := r.db.StoredEvent(t.Context(), protocol.CommunityID{1}, id)
+		r.check(err)
+		e := stored.ScheduledEvent
+		e.Current.StartsAt = r.at(s.start)
+		e.UpdatedAt = r.at(s.minute)
+		if s.change&relocate != 0 {
+			e.Location += "x"
+		}
+		switch s.change &^ relocate {
+		case rename:
+			e.Name = "renamed"
+		case begin:
+			e.Status = protocol.StatusActive
+		case cancel:
+			e.Status = protocol.StatusCanceled
+		case skip:
+			e.Exceptions = []protocol.Occurrence{{StartsAt: stored.Current.StartsAt, IsCanceled: true}}
+		}
+		change := persistence.EventChange{Before: stored.ScheduledEvent, After: e, IsRescheduled: s.change&move != 0}
+		r.check(r.db.StoreEvent(t.Context(), r.lease, &change))
+	}
 	for name, steps := range map[string][]step{
-		"once":                {{44, keep, 60, ""}, soon, {46, keep + `, name = 'renamed'`, 60, ""}},
+		"once":                {{44, keep, 60, ""}, soon, {46, rename, 60, ""}},
 		"repeats":             {soon, {90, keep, 200, ""}, {185, keep, 200, "Soon 200"}},
 		"moved afterward":     {soon, {46, move, 120, "Moved 120"}, {105, keep, 120, "Soon 120"}},
 		"moved a little":      {soon, {50, move, 62, "Moved 62"}, {56, keep, 62, ""}},
@@ -266,25 +294,22 @@ func TestEventReminderTiming(t *testing.T) {
 		"late change":         {{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {30, keep, 80, "Moved 80 without push"}},
 		"relocated":           {{1, relocate, 60, "Relocated 60"}, {2, relocate, 60, ""}, {6, keep, 60, "Relocated 60"}, soon},
 		"relocated late":      {{46, relocate, 60, "Relocated 60"}, {47, keep, 60, ""}, {70, relocate, 60, "Relocated 60"}},
-		"relocated and moved": {{1, move + newPlace, 70, "MovedAndRelocated 70"}, {7, keep, 70, ""}},
-		"relocated, canceled": {{1, cancel + newPlace, 60, "Canceled 60"}, {7, keep, 60, ""}},
-		"relocated, skipped":  {{1, skip + newPlace, 200, "Canceled 60"}, {6, keep, 200, "Relocated 200"}},
+		"relocated and moved": {{1, move + relocate, 70, "MovedAndRelocated 70"}, {7, keep, 70, ""}},
+		"relocated, canceled": {{1, cancel + relocate, 60, "Canceled 60"}, {7, keep, 60, ""}},
+		"relocated, skipped":  {{1, skip + relocate, 200, "Canceled 60"}, {6, keep, 200, "Relocated 200"}},
 		"started late":        {soon, {70, begin, 60, "Started 60"}, {71, begin, 60, ""}},
 		"relocated, running": {
-			soon, {58, keep + `, status = 'active'`, 60, ""}, {61, relocate, 60, "Relocated 60"}, {62, relocate, 60, ""},
+			soon, {58, begin, 60, ""}, {61, relocate, 60, "Relocated 60"}, {62, relocate, 60, ""},
 			{66, keep, 60, "Relocated 60"},
 		},
-		"started early": {soon, {58, keep + `, status = 'active'`, 60, ""}},
+		"started early": {soon, {58, begin, 60, ""}},
 		"edit undone": {
 			{1, move, 70, "Moved 70"}, {2, move, 80, ""}, {3, move, 70, ""}, {6, keep, 70, ""}, {55, keep, 70, "Soon 70"},
 		},
 	} {
-		r.replaceEvent(60)
+		id := r.replaceEvent(60)
 		for _, s := range steps {
-			r.exec(`UPDATE scheduled_event SET `+s.change, r.at(s.start))
-			if s.change != keep {
-				r.exec(`UPDATE event_reminder SET changed_at = $1`, r.at(s.minute))
-			}
+			store(id, s)
 			fired, pushes := r.fire(s.minute)
 			var got []string
 			for _, f := range fired {

@@ -32,7 +32,6 @@ var (
 	updateScheduledEvent = query(`
 		UPDATE scheduled_event SET channel_id = $2, location = $3, name = $4, description = $5, cover_id = $6, schedule = $7, status = $8,
 			original_start = $9, starts_at = $10, ends_at = $11, exceptions = $12, sequence = $13, updated_at = $14,
-			rescheduled_at = CASE WHEN $15 THEN $14::timestamptz ELSE rescheduled_at END,
 			past_dates = CASE WHEN starts_at <> $10 AND NOT $15 THEN ` + withCurrentDate + ` ELSE past_dates END
 		WHERE id = $1`)
 	deleteScheduledEvent = query(`DELETE FROM scheduled_event WHERE id = $1`)
@@ -108,11 +107,11 @@ func (db *DB) StoreEvent(ctx context.Context, lease Lease, c *EventChange) error
 		if err := execExpectingChange(ctx, tx, protocol.ErrEventNotFound, updateScheduledEvent, c.args(c.IsRescheduled)...); err != nil {
 			return err
 		}
-		if c.By == protocol.ValueOr(c.Before.CreatorID, protocol.UserID{}) { // SweepUploads takes what people have replaced of their own
-			return nil
-		}
 		b := &pgx.Batch{}
-		cover.queueTrash(b, c.After.UpdatedAt)
+		c.queueReminder(b)
+		if c.By != protocol.ValueOr(c.Before.CreatorID, protocol.UserID{}) { // SweepUploads takes what people have replaced of their own
+			cover.queueTrash(b, c.After.UpdatedAt)
+		}
 		return tx.SendBatch(ctx, b).Close()
 	})
 }

@@ -117,7 +117,7 @@ func TestScheduledEventRepeatedRequestsAndLimit(t *testing.T) {
 			t.Errorf("got %v and %v, want %d events each; %+v", interest.trace, renamed.trace, wantEvents, interest.reply)
 		}
 	}
-	if w.count(`SELECT count(rescheduled_at) FROM scheduled_event`) != 0 {
+	if w.count(`SELECT count(*) FROM event_reminder`) != 0 {
 		t.Error("a new name must notify no one")
 	}
 }

@@ -144,7 +144,9 @@ func TestChannelHiddenSinceEarlierImport(t *testing.T) {
 			}
 			wantRows(t, to, selectFresh, "general TEXT")
 
-			execSQL(t, to, `UPDATE channel SET is_private = false WHERE name = 'general'`) // the operator opens it
+			execSQL(t, to, `WITH opened AS ( -- by the operator
+					UPDATE channel SET is_private = false, private_by_override = false WHERE name = 'general' RETURNING id
+				) DELETE FROM permission_override WHERE channel_id IN (TABLE opened)`)
 			importAs(to, true)
 			wantRows(t, to, readByLeo, "fresh")
 		})
