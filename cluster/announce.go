@@ -10,7 +10,7 @@ import (
 const (
 	maxAnnouncedKeys     = 10_000 // in one announcement
 	announceTryTimeout   = 5 * time.Second
-	announceRetryPause   = 100 * time.Millisecond
+	announceRetryDelay   = 100 * time.Millisecond
 	unusedKeysCheckEvery = keyLinger / 6
 )
 
@@ -104,7 +104,7 @@ func (n *Node) announce(ctx context.Context, a *announcer) {
 			return
 		}
 		markOverdue() // the peer has probably crashed, and its clients are about to arrive here
-		sleep(ctx, announceRetryPause)
+		sleep(ctx, announceRetryDelay)
 	}
 }
 

@@ -80,7 +80,7 @@ func (s *Server) serveThumbnail(x *exchange) error {
 	}
 	if grant.Thumbnail == "" {
 		original := originalOf(grant)
-		original.cacheControl = thumbnailCacheControl // this URL stays the same when protocol.PreviewRevision changes
+		original.cacheControl = thumbnailCacheControl // this URL stays the same when protocol.PreviewVersion changes
 		return s.sendFile(x, s.pictures.atWidth(x, &grant.File, original, protocol.ThumbnailWidth))
 	}
 	f := storedFile{

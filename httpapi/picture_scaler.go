@@ -93,7 +93,7 @@ func (s *pictureScaler) atWidth(x *exchange, f *protocol.File, original storedFi
 		chosen.disposition = contentDisposition("inline", f.Filename+".jpg")
 	}
 	// Each version needs its own ETag: for the width 320, "abc" becomes "abc-320-2", including the quotes.
-	chosen.tag = fmt.Sprintf(`%s-%d-%d"`, strings.TrimSuffix(original.tag, `"`), width, protocol.PreviewRevision)
+	chosen.tag = fmt.Sprintf(`%s-%d-%d"`, strings.TrimSuffix(original.tag, `"`), width, protocol.PreviewVersion)
 	return chosen
 }
 

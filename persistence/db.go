@@ -130,7 +130,7 @@ func (db *DB) setBatchers() {
 	db.topics = inBatches(db.readTopics, batchTiming{})
 	db.overviews = inBatches(db.readOverviews, batchTiming{})
 	db.presenceAudiences = inBatches(db.readPresenceAudiences, batchTiming{})
-	db.profiles = inBatches(db.readProfiles, batchTiming{pausePerCall: 5 * time.Millisecond})
+	db.profiles = inBatches(db.readProfiles, batchTiming{delayPerCall: 5 * time.Millisecond})
 	db.readers = byPlace[*readerBatchers]{db.newReaderBatchers(), db.newReaderBatchers()}
 }
 

@@ -85,9 +85,9 @@ func (f *File) IsScalable() bool {
 	return f.FileType == "IMAGE" && f.MimeType != "image/svg+xml" && f.MimeType != "image/gif"
 }
 
-// PreviewRevision increases when the server scales pictures differently, so that stored and cached versions are replaced.
+// PreviewVersion increases when the server scales pictures differently, so that stored and cached versions are replaced.
 // The web client has the same number in its URLs.
-const PreviewRevision = 2
+const PreviewVersion = 2
 
 // UploadFile uploads a file in one request. The body is a multipart form with these fields, and with the content in the part "file".
 type UploadFile struct {

@@ -130,24 +130,25 @@ func (a *Authenticator) loadAccount(user protocol.UserID) (*persistence.AccountS
 	return &account, err
 }
 
-// Revision returns a number that changes whenever the user's account may have changed. To use Recheck later, read the
-// revision before the call of Authenticate: then Recheck also notices a change that happened during that call.
-func (a *Authenticator) Revision(user protocol.UserID) uint32 {
-	return a.accounts.revisionCounter(user).Load()
+// Generation returns a number that changes whenever the user's account may have changed. To use Recheck later, read the
+// generation before the call of Authenticate: then Recheck also notices a change that happened during that call.
+func (a *Authenticator) Generation(user protocol.UserID) uint32 {
+	return a.accounts.generationCounter(user).Load()
 }
 
 // Recheck checks whether a caller whom Authenticate accepted earlier is still accepted. It returns the caller with the
-// current rights, and the current revision for the next call. It returns the same errors as Authenticate.
+// current rights, and the current generation for the next call. It returns the same errors as Authenticate.
 //
-// Pass the revision from the last check. If the account still has that revision, Recheck returns the caller unchanged,
+// Pass the generation from the last check. If the account still has that generation, Recheck returns the caller unchanged,
 // except for an applicant.
 func (a *Authenticator) Recheck(
-	ctx context.Context, caller protocol.Caller, revision uint32,
+	ctx context.Context, caller protocol.Caller, generation uint32,
 ) (checked protocol.Caller, current uint32, err error) {
 	if err := a.cfg.Node.AwaitServing(ctx); err != nil {
-		return caller, revision, err
+		return caller, generation, err
 	}
-	if current = a.Revision(caller.UserID); current != revision || caller.Applicant {
+	current = a.Generation(caller.UserID)
+	if current != generation || caller.Applicant {
 		caller, err = a.authorize(ctx, caller)
 	}
 	return caller, current, err

@@ -248,23 +248,23 @@ func BenchmarkAuthenticate(b *testing.B) {
 func TestRecheck(t *testing.T) {
 	a, db, user := newAuthenticator(t, Config{})
 	session := newSessionID()
-	first := a.Revision(user)
+	first := a.Generation(user)
 	caller, err := a.Authenticate(t.Context(), issue(t, a, user, session))
 	if err != nil {
 		t.Fatal(err)
 	}
 	caller.Address = "192.0.2.1" // Recheck must keep it
 	exec(t, db, `UPDATE app_user SET role = 'OWNER' WHERE id = $1`, user)
-	if same, revision, err := a.Recheck(t.Context(), caller, first); err != nil || same != caller || revision != first {
-		t.Errorf("without an invalidation: %+v, %d, %v", same, revision, err)
+	if same, generation, err := a.Recheck(t.Context(), caller, first); err != nil || same != caller || generation != first {
+		t.Errorf("without an invalidation: %+v, %d, %v", same, generation, err)
 	}
 	invalidate(t, a, user)
 	owner, second, err := a.Recheck(t.Context(), caller, first)
 	if err != nil || !owner.Owner || owner.Address != caller.Address || second == first {
 		t.Fatalf("after an invalidation: %+v, %d, %v", owner, second, err)
 	}
-	if again, revision, err := a.Recheck(t.Context(), owner, second); err != nil || again != owner || revision != second {
-		t.Errorf("second check: %+v, %d, %v", again, revision, err)
+	if again, generation, err := a.Recheck(t.Context(), owner, second); err != nil || again != owner || generation != second {
+		t.Errorf("second check: %+v, %d, %v", again, generation, err)
 	}
 	exec(t, db, `INSERT INTO revoked_token (id, user_id, expires_at) VALUES ($1, $2, now() + interval '1 hour')`, session, user)
 	invalidate(t, a, user)
@@ -278,9 +278,9 @@ func TestRecheck(t *testing.T) {
 	}
 }
 
-// With another revision than the current one, Recheck loads the account although
+// With another generation than the current one, Recheck loads the account although
 // nothing has invalidated it.
-func TestRecheckWithAnotherRevision(t *testing.T) {
+func TestRecheckWithAnotherGeneration(t *testing.T) {
 	now := time.Now()
 	a, db, user := newAuthenticator(t, Config{Now: func() time.Time { return now }})
 	caller, err := a.Authenticate(t.Context(), issue(t, a, user, newSessionID()))
@@ -289,10 +289,10 @@ func TestRecheckWithAnotherRevision(t *testing.T) {
 	}
 	exec(t, db, `UPDATE app_user SET banned = true WHERE id = $1`, user)
 	now = now.Add(time.Minute) // the cached account has expired
-	if _, _, err := a.Recheck(t.Context(), caller, a.Revision(user)); err != nil {
-		t.Errorf("current revision: %v", err)
+	if _, _, err := a.Recheck(t.Context(), caller, a.Generation(user)); err != nil {
+		t.Errorf("current generation: %v", err)
 	}
-	if _, _, err := a.Recheck(t.Context(), caller, a.Revision(user)-1); !isError(err, ErrBanned) {
-		t.Errorf("another revision: %v", err)
+	if _, _, err := a.Recheck(t.Context(), caller, a.Generation(user)-1); !isError(err, ErrBanned) {
+		t.Errorf("another generation: %v", err)
 	}
 }

@@ -17,8 +17,8 @@
 //
 // # Open sockets
 //
-// A socket logs in once and stays open for days. Each invalidation changes the revision of the account. Before each
-// operation the socket calls Recheck, which costs one atomic read while the revision is unchanged.
+// A socket logs in once and stays open for days. Each invalidation changes the generation of the account. Before each
+// operation the socket calls Recheck, which costs one atomic read while the generation is unchanged.
 //
 // # Concurrency
 //

@@ -310,7 +310,7 @@ func (s *State) CheckChange(t turn.Turn) error {
 	return rules.CheckTimeout(a.TimeoutUntil, t.Now)
 }
 
-// CheckSend returns an error during a timeout, or if slow mode requires a longer pause since the caller's last message.
+// CheckSend returns an error during a timeout, or if slow mode requires a longer wait since the caller's last message.
 func (s *State) CheckSend(t turn.Turn, lastSent protocol.Instant) error {
 	if err := s.CheckChange(t); err != nil {
 		return err

@@ -19,7 +19,7 @@ const (
 // alertQueue has the alerts that are not stored yet. They are lost if the activation stops.
 type alertQueue struct {
 	persistence.AlertBatch
-	isBusy bool // a transaction or the pause after it is running, and storeAlertsTimer will follow
+	isBusy bool // a transaction or the delay after it is running, and storeAlertsTimer will follow
 }
 
 type storeAlertsTimer struct{}

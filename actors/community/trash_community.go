@@ -14,7 +14,7 @@ import (
 // The members of a restored community rejoin in batches, because each of their clients then loads it.
 const (
 	rejoinBatch = 200
-	rejoinPause = 250 * time.Millisecond
+	rejoinDelay = 250 * time.Millisecond
 )
 
 // rejoinTimer has the members who don't know yet that the community is back.
@@ -94,7 +94,7 @@ func (s *State) rejoinMembers(_ turn.Turn, m *rejoinTimer) (turn.Outcome, error)
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindUser, ID: user.String(), Msg: joined})
 		}
 		if rest := m.users[len(batch):]; len(rest) > 0 && !s.notFound {
-			out.Timers = []turn.Timer{{After: rejoinPause, Msg: &rejoinTimer{rest}}}
+			out.Timers = []turn.Timer{{After: rejoinDelay, Msg: &rejoinTimer{rest}}}
 		}
 		return out, nil
 	})

@@ -57,11 +57,11 @@ type Start func(op *protocol.Operation, caller protocol.Caller, in protocol.Inpu
 
 // Accounts rechecks the login of a socket, which may be days old. *auth.Authenticator implements it.
 type Accounts interface {
-	// Revision returns the current revision of the user's account.
-	Revision(user protocol.UserID) uint32
-	// Recheck returns the caller with the current rights, and the current revision. If the given revision is the
+	// Generation returns the current generation of the user's account.
+	Generation(user protocol.UserID) uint32
+	// Recheck returns the caller with the current rights, and the current generation. If the given generation is the
 	// current one, it returns the caller unchanged. It fails if the login was revoked.
-	Recheck(ctx context.Context, caller protocol.Caller, revision uint32) (_ protocol.Caller, current uint32, err error)
+	Recheck(ctx context.Context, caller protocol.Caller, generation uint32) (_ protocol.Caller, current uint32, err error)
 }
 
 // Config configures a Server. All fields except Gate, Log, Limits, Replies and DataLosses are required.

@@ -62,13 +62,13 @@ type conn struct {
 	closeAfterRequests *closeFrame // not nil: close as soon as all requests are answered
 	requests           []*request  // unanswered, in the order in which the client sent them
 
-	caller          *protocol.Caller // nil before the login; the value is shared and never changed
-	accountRevision uint32           // revision of the account when caller was last checked
-	eventQuota      *quota           // limits the events that the user sends; nil before the login and while parked
-	session         *session         // nil before the login, and after the session has ended or moved
-	parkTimer       *time.Timer      // ends a parked session
-	refreshedAt     int64            // when the last refresh began, by socket.Now
-	topicsVersion   int64            // version of the topics that the socket has joined
+	caller            *protocol.Caller // nil before the login; the value is shared and never changed
+	accountGeneration uint32           // generation of the account when caller was last checked
+	eventQuota        *quota           // limits the events that the user sends; nil before the login and while parked
+	session           *session         // nil before the login, and after the session has ended or moved
+	parkTimer         *time.Timer      // ends a parked session
+	refreshedAt       int64            // when the last refresh began, by socket.Now
+	topicsVersion     int64            // version of the topics that the socket has joined
 
 	// Native protocol only.
 	frameBucketFullAt int64 // rate limit for the client's frames: the time (socket.Now) when its token bucket is full again

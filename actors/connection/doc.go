@@ -10,7 +10,7 @@
 //     Socket.IO, the event "ready" in the native protocol. Unnumbered events are outside of it and can get lost.
 //   - To resume, a client names its last event by the offset in Socket.IO, and by the number in the native protocol.
 //   - All sockets of a user have the same topics. The user actor knows them, and their version changes when they do.
-//   - An account revision changes whenever the rights or logins of a user may have changed.
+//   - An account generation changes whenever the rights or logins of a user may have changed.
 //   - A window is the part of a community's member list that a native client shows. A roster is such a list in groups,
 //     by presence and role. Other lists have the order of joining.
 //   - In a quiet community, so many members are online that it publishes no events about their presence.

@@ -23,14 +23,14 @@ type loginAttempt struct {
 	isVersion2    bool           // of the native protocol
 
 	// Set while the login runs.
-	err             error
-	registered      bool // register was called; even if it failed, the user actor and the relay may know the connection
-	caller          *protocol.Caller
-	accountRevision uint32                       // of the caller's account
-	connected       *protocol.Connected          // profile and topics of the user
-	resumeKey       protocol.ResumeKey           // identifies the new or resumed session
-	resumed         *protocol.SocketSessionTaken // the session that the login resumes; nil: a new one
-	greeting        []byte
+	err               error
+	registered        bool // register was called; even if it failed, the user actor and the relay may know the connection
+	caller            *protocol.Caller
+	accountGeneration uint32                       // of the caller's account
+	connected         *protocol.Connected          // profile and topics of the user
+	resumeKey         protocol.ResumeKey           // identifies the new or resumed session
+	resumed           *protocol.SocketSessionTaken // the session that the login resumes; nil: a new one
+	greeting          []byte
 }
 
 var errTooManyConnections = protocol.Unavailable(protocol.ReasonTooManyConnections, "Too many connections")
@@ -102,14 +102,14 @@ func (l *loginAttempt) checkOverload(isResume bool) error {
 	return l.server.cfg.Gate.Check(overload.Normal)
 }
 
-// authenticate checks the token and sets caller and accountRevision. run calls it before and after register.
+// authenticate checks the token and sets caller and accountGeneration. run calls it before and after register.
 func (l *loginAttempt) authenticate(ctx context.Context) error {
 	if l.token == "" {
 		return protocol.ErrUnauthorized
 	}
-	// Read the revision before Auth, so that a change during Auth is noticed later. Only the revision from the second
+	// Read the generation before Auth, so that a change during Auth is noticed later. Only the generation from the second
 	// call counts, because the user's id is still unknown in the first.
-	l.accountRevision = l.server.cfg.Accounts.Revision(l.caller.UserID)
+	l.accountGeneration = l.server.cfg.Accounts.Generation(l.caller.UserID)
 	caller, err := l.server.cfg.Auth(ctx, l.token)
 	switch {
 	case err != nil:
@@ -150,7 +150,9 @@ func retryable(err error) bool {
 func (c *conn) onLoginDone(l *loginAttempt) {
 	c.handshake.cancelLogin = nil
 	if l.registered {
-		c.registered, c.caller, c.accountRevision = true, l.caller, l.accountRevision
+		c.registered = true
+		c.caller = l.caller
+		c.accountGeneration = l.accountGeneration
 	}
 	if l.err == nil && c.state == stateLoggingIn {
 		c.eventQuota = c.server.quotas.acquire(l.caller.UserID) // counts this connection; nil if the user has too many

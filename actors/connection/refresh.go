@@ -22,7 +22,7 @@ func (c *conn) startRefresh(isRoutine bool) {
 	c.refreshedAt = socket.Now()
 	c.refreshCount++
 	t := &refreshTask{
-		server: c.server, socket: c.socket, pid: c.pid, caller: c.caller, accountRevision: c.accountRevision,
+		server: c.server, socket: c.socket, pid: c.pid, caller: c.caller, accountGeneration: c.accountGeneration,
 		topicsVersion: c.topicsVersion, idle: c.isIdle(), parked: c.state == stateParked,
 		fullCheck: c.refreshCount%fullCheckEvery == 0, isRoutine: isRoutine,
 	}
@@ -44,18 +44,18 @@ const unknownVersion = -1
 
 // refreshTask is a refresh that runs on a goroutine of its own and is then passed to onRefreshDone.
 type refreshTask struct {
-	server          *Server
-	socket          *socket.Socket
-	pid             *actor.PID // of the connection
-	caller          *protocol.Caller
-	accountRevision uint32
-	topicsVersion   int64 // version of the topics that the socket has joined
-	idle            bool  // the user is away from the keyboard
-	parked          bool
-	fullCheck       bool // see fullCheckEvery
-	isRoutine       bool
+	server            *Server
+	socket            *socket.Socket
+	pid               *actor.PID // of the connection
+	caller            *protocol.Caller
+	accountGeneration uint32
+	topicsVersion     int64 // version of the topics that the socket has joined
+	idle              bool  // the user is away from the keyboard
+	parked            bool
+	fullCheck         bool // see fullCheckEvery
+	isRoutine         bool
 
-	// The refresh sets these fields. It also updates caller, accountRevision and topicsVersion above.
+	// The refresh sets these fields. It also updates caller, accountGeneration and topicsVersion above.
 	accountChanged bool
 	err            error // ErrUnauthorized: the login was revoked
 }
@@ -64,17 +64,19 @@ type refreshTask struct {
 // is. The only error is ErrUnauthorized: the login was revoked.
 func (t *refreshTask) checkAccount(ctx context.Context) error {
 	accounts := t.server.cfg.Accounts
-	knownRevision := t.accountRevision
+	knownGeneration := t.accountGeneration
 	if t.fullCheck {
-		knownRevision = accounts.Revision(t.caller.UserID) - 1 // any revision but the current one forces a read
+		knownGeneration = accounts.Generation(t.caller.UserID) - 1 // any generation but the current one forces a read
 	}
-	caller, revision, err := accounts.Recheck(ctx, *t.caller, knownRevision) // reads the account if the revision differs
+	caller, generation, err := accounts.Recheck(ctx, *t.caller, knownGeneration) // reads the account if the generation differs
 	switch {
 	case protocol.HasCode(err, protocol.CodeUnauthorized):
 		return err
-	case err == nil && revision != knownRevision:
+	case err == nil && generation != knownGeneration:
 		changed := caller // taking &caller would allocate on every refresh, even when nothing has changed
-		t.caller, t.accountRevision, t.accountChanged = &changed, revision, true
+		t.caller = &changed
+		t.accountGeneration = generation
+		t.accountChanged = true
 	}
 	return nil
 }
@@ -107,7 +109,8 @@ func (c *conn) onRefreshDone(t *refreshTask) {
 	c.refreshing = false
 	c.topicsVersion = t.topicsVersion
 	if t.accountChanged {
-		c.caller, c.accountRevision = t.caller, t.accountRevision
+		c.caller = t.caller
+		c.accountGeneration = t.accountGeneration
 	}
 	switch {
 	case c.state != stateLive && c.state != stateParked: // the connection closes already

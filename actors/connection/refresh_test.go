@@ -12,11 +12,11 @@ import (
 
 // fakeAccounts implements connection.Accounts for one account.
 type fakeAccounts struct {
-	mu       sync.Mutex
-	revision uint32
-	revoked  bool // the login was revoked
-	down     bool // accounts cannot be loaded
-	failures int  // of Recheck, because of down
+	mu         sync.Mutex
+	generation uint32
+	revoked    bool // the login was revoked
+	down       bool // accounts cannot be loaded
+	failures   int  // of Recheck, because of down
 }
 
 func (a *fakeAccounts) change(f func()) {
@@ -25,25 +25,25 @@ func (a *fakeAccounts) change(f func()) {
 	f()
 }
 
-func (a *fakeAccounts) Revision(protocol.UserID) uint32 {
+func (a *fakeAccounts) Generation(protocol.UserID) uint32 {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return a.revision
+	return a.generation
 }
 
-func (a *fakeAccounts) Recheck(_ context.Context, caller protocol.Caller, revision uint32) (protocol.Caller, uint32, error) {
+func (a *fakeAccounts) Recheck(_ context.Context, caller protocol.Caller, generation uint32) (protocol.Caller, uint32, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	switch {
-	case revision == a.revision:
-		return caller, revision, nil
+	case generation == a.generation:
+		return caller, generation, nil
 	case a.down:
 		a.failures++
-		return protocol.Caller{}, revision, protocol.ErrUnavailable
+		return protocol.Caller{}, generation, protocol.ErrUnavailable
 	case a.revoked:
-		return protocol.Caller{}, revision, protocol.Unauthorized(protocol.ReasonTokenRevoked, "Token has been revoked")
+		return protocol.Caller{}, generation, protocol.Unauthorized(protocol.ReasonTokenRevoked, "Token has been revoked")
 	}
-	return caller, a.revision, nil
+	return caller, a.generation, nil
 }
 
 // A revoked login closes its connection, although the message CloseSockets was lost.
@@ -54,7 +54,7 @@ func TestLostRevocation(t *testing.T) {
 		accounts := &fakeAccounts{}
 		env := newEnvironment(t, func(s *settings) { s.accounts = accounts })
 		c := login(t, env.nodes[0], newUser())
-		accounts.change(func() { accounts.revoked = true; accounts.revision++ })
+		accounts.change(func() { accounts.revoked = true; accounts.generation++ })
 		c.send(`42["subscribeAll"]`)
 		c.expect(`41`)
 		c.expectClose(0)
@@ -76,7 +76,7 @@ func TestRefreshWhileAccountsAreDown(t *testing.T) {
 	accounts := &fakeAccounts{}
 	env := newEnvironment(t, func(s *settings) { s.accounts, s.limits.Heartbeat = accounts, 30*time.Millisecond })
 	c := login(t, env.nodes[0], newUser())
-	accounts.change(func() { accounts.down = true; accounts.revision++ })
+	accounts.change(func() { accounts.down = true; accounts.generation++ })
 	env.waitFor("heartbeats", func() bool {
 		accounts.mu.Lock()
 		defer accounts.mu.Unlock()

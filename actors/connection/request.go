@@ -73,7 +73,7 @@ func (c *conn) startRequests() {
 
 // startWithCurrentRights starts a request, after checking the login again if the account may have changed.
 func (c *conn) startWithCurrentRights(r *request) {
-	isCurrent := c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision && !c.caller.Applicant
+	isCurrent := c.server.cfg.Accounts.Generation(c.caller.UserID) == c.accountGeneration && !c.caller.Applicant
 	if isCurrent && c.server.cfg.Node.IsServing() {
 		c.startOperation(r)
 	} else {
@@ -110,18 +110,19 @@ func (c *conn) startOperation(r *request) {
 
 // recheckLoginAndStart reads the user's rights, which may have changed. It refuses the request if the login was revoked.
 func (c *conn) recheckLoginAndStart(r *request) {
-	caller, revision := *c.caller, c.accountRevision
+	caller, generation := *c.caller, c.accountGeneration
 	var err error
 	recheck := func() {
 		ctx, cancel := context.WithTimeout(context.Background(), loginTimeout)
 		defer cancel()
-		caller, revision, err = c.server.cfg.Accounts.Recheck(ctx, caller, revision)
+		caller, generation, err = c.server.cfg.Accounts.Recheck(ctx, caller, generation)
 	}
 	c.runInBackground(recheck, func() {
 		if err != nil {
 			c.onRequestDone(r, nil, err)
 		} else {
-			c.caller, c.accountRevision = &caller, revision
+			c.caller = &caller
+			c.accountGeneration = generation
 			c.startOperation(r)
 		}
 		c.startRequests()

@@ -97,11 +97,11 @@ func TestRequestsAfterAccountChange(t *testing.T) {
 		return json.RawMessage("1"), nil
 	}
 	c, _ := hello(t, env.nodes[0], newUser())
-	accounts.change(func() { accounts.revision++ })
+	accounts.change(func() { accounts.generation++ })
 	c.sendNamed(1, "message.send", "a")
 	c.sendNamed(2, "message.send", "b")
 	c.expectAnyOrder(`{"id":1,"ok":1}`, `{"id":2,"ok":1}`)
-	accounts.change(func() { accounts.revoked = true; accounts.revision++ })
+	accounts.change(func() { accounts.revoked = true; accounts.generation++ })
 	c.sendNamed(3, "message.send", "c")
 	c.sendNamed(4, "message.send", "d")
 	for range 2 {

@@ -173,14 +173,14 @@ func (r *sharedRoster) updateSoon() {
 }
 
 func (r *sharedRoster) run() {
-	interval, pause := presencePollInterval, minRosterInterval // the community may be quiet
-	for r.wait(pause, nil /* nothing ends it early */) && r.wait(interval-pause, r.wake) {
+	interval, delay := presencePollInterval, minRosterInterval // the community may be quiet
+	for r.wait(delay, nil /* nothing ends it early */) && r.wait(interval-delay, r.wake) {
 		refresh := r.outdated.Swap(false) || r.hasOldProfiles()
 		if refresh {
 			r.refreshedAt.Store(socket.Now())
 		}
 		readers := r.server.rosters.readersOf(r)
-		pause = max(minRosterInterval, time.Duration(len(readers))*intervalPerReader)
+		delay = max(minRosterInterval, time.Duration(len(readers))*intervalPerReader)
 		quiet, isWatched, err := r.updateAll(readers, refresh)
 		r.isWatched.Store(isWatched)
 		if err != nil && refresh {
@@ -198,7 +198,7 @@ func (r *sharedRoster) run() {
 			interval = maxRosterInterval
 		}
 		if quiet {
-			pause = max(pause, presencePollInterval)
+			delay = max(delay, presencePollInterval)
 		}
 	}
 }

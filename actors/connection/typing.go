@@ -37,7 +37,7 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 		if thread, err := protocol.ParseID[protocol.MessageID](m.Thread); err == nil {
 			typing.Thread = &thread
 		}
-		if active && c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision { // otherwise the name may be old
+		if active && c.server.cfg.Accounts.Generation(c.caller.UserID) == c.accountGeneration { // otherwise the name may be old
 			typing.Profile = c.caller.Profile
 		}
 		c.publishHeldTyping()

@@ -18,7 +18,7 @@ type Rules interface {
 	// CheckOperation is CheckStillAllowed for an operation that depends on more than one permission.
 	CheckOperation(c protocol.Caller, op *protocol.Operation) error
 	// CheckSend returns an error if a moderator has timed the caller out, if a block between users forbids the message,
-	// or if slow mode requires a longer pause. lastSent is the time of the caller's last message, or 0.
+	// or if slow mode requires a longer wait. lastSent is the time of the caller's last message, or 0.
 	CheckSend(t turn.Turn, lastSent protocol.Instant) error
 	// SlowsThreads reports whether thread replies count for slow mode.
 	SlowsThreads() bool

@@ -134,7 +134,7 @@ func authenticate(_ context.Context, token string) (protocol.Caller, error) {
 
 type unchangedAccounts struct{}
 
-func (unchangedAccounts) Revision(protocol.UserID) uint32 { return 0 }
+func (unchangedAccounts) Generation(protocol.UserID) uint32 { return 0 }
 func (unchangedAccounts) Recheck(_ context.Context, c protocol.Caller, _ uint32) (protocol.Caller, uint32, error) {
 	return c, 0, nil
 }

@@ -39,7 +39,8 @@ func newMove(t *testing.T) *move {
 
 func (m *move) try(ctx context.Context, source protocol.DiscordSource) (result protocol.ImportResult, _ error) {
 	reader := readerOf(m.Server)
-	reader.FirstPause, reader.OnWait = 200*time.Microsecond, m.onWait
+	reader.FirstDelay = 200*time.Microsecond
+	reader.OnWait = m.onWait
 	guild, err := reader.Open(ctx, source, fake.Token)
 	if err != nil {
 		return result, err

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	maxRechecks    = 6                      // how many times awaitUser repeats its first check
-	callCheckPause = 250 * time.Millisecond // between two checks of awaitUser
+	maxRechecks       = 6                      // how many times awaitUser repeats its first check
+	callCheckInterval = 250 * time.Millisecond // between two checks of awaitUser
 )
 
 var (
@@ -119,7 +119,7 @@ func (s *State) awaitUser(ctx context.Context, channel protocol.ChannelID) error
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(callCheckPause):
+		case <-time.After(callCheckInterval):
 		}
 	}
 }

@@ -16,19 +16,19 @@ const (
 )
 
 type cachedUser struct {
-	user     protocol.PageUser
-	revision uint32 // of the account, before it was read
+	user       protocol.PageUser
+	generation uint32 // of the account, before it was read
 }
 
 // pageUsers returns those of the users who exist. If Postgres fails, it returns only the cached ones.
 func (s *Service) pageUsers(ctx context.Context, ids []protocol.UserID) []protocol.PageUser {
 	users, missing := make([]protocol.PageUser, 0, len(ids)), map[protocol.UserID]uint32{}
 	for _, id := range ids {
-		revision := s.cfg.AccountRevision(id)
-		if cached, ok := s.cachedUsers.Get(id); ok && cached.revision == revision {
+		generation := s.cfg.AccountGeneration(id)
+		if cached, ok := s.cachedUsers.Get(id); ok && cached.generation == generation {
 			users = append(users, cached.user)
 		} else {
-			missing[id] = revision
+			missing[id] = generation
 		}
 	}
 	if len(missing) == 0 {

@@ -27,7 +27,7 @@ type Config struct {
 	Passwords Hasher
 	Log       *slog.Logger // nil: no logs
 
-	AccountRevision func(protocol.UserID) uint32 // changes when an account is renamed or deleted
+	AccountGeneration func(protocol.UserID) uint32 // changes when an account is renamed or deleted
 
 	MaxVideoBitrate int // in bit/s; 0: no limit
 

@@ -9,14 +9,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// trackCheckPause is the minimum time between two track checks of a room, and so between their events.
-const trackCheckPause = time.Second
+// trackCheckInterval is the minimum time between two track checks of a room, and so between their events.
+const trackCheckInterval = time.Second
 
 // trackCheck finds out who in a voice channel is muted, on camera or streaming. It asks only the media server. Nothing
 // else changes the tracks of a user who has joined, so an older answer never replaces a newer one.
 type trackCheck struct {
 	isWanted    bool
-	isBusy      bool // a check is scheduled or running, or the pause after it lasts
+	isBusy      bool // a check is scheduled or running, or the interval after it lasts
 	isInherited bool // an earlier activation has published the users, so this one doesn't know what clients show
 }
 
@@ -70,7 +70,7 @@ func (s *State) checkTracks(t turn.Turn, _ *trackTimer) (turn.Outcome, error) {
 		r.identify(participants)
 		return nil
 	}, func(turn.Turn) (turn.Outcome, error) {
-		return turn.Outcome{Events: s.applyTracks(r), Timers: []turn.Timer{{After: trackCheckPause, Msg: &trackTimer{}}}}, nil
+		return turn.Outcome{Events: s.applyTracks(r), Timers: []turn.Timer{{After: trackCheckInterval, Msg: &trackTimer{}}}}, nil
 	})
 }
 

@@ -41,9 +41,9 @@ func (s *server) openEdges(keys *secrets) (err error) {
 	s.service = service.New(s.dispatcher, service.Config{
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
 		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs, Email: s.mailer,
-		AccountRevision: s.authenticator.Revision,
-		MaxVideoBitrate: s.cfg.maxVideoKbps * 1000,
-		HasWebClient:    s.cfg.web == "", WebhookKey: s.keys.webhookKey, PublicURL: s.cfg.publicURL,
+		AccountGeneration: s.authenticator.Generation,
+		MaxVideoBitrate:   s.cfg.maxVideoKbps * 1000,
+		HasWebClient:      s.cfg.web == "", WebhookKey: s.keys.webhookKey, PublicURL: s.cfg.publicURL,
 		Discord: s.cfg.discord.reader().Site, DiscordReader: s.cfg.discord.reader(),
 		PasskeyDomain:  passkey.DomainOf(s.cfg.publicURL),
 		Backups:        s.backups,

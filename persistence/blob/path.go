@@ -36,10 +36,10 @@ func ScaledPath(id protocol.FileID, width int) string {
 // FullWidth takes the place of the width in the PreviewPath of a HEIC photo that is converted in full size.
 const FullWidth = 9999
 
-// PreviewPath returns the path of a smaller version of an image. Its number is the revision, followed by four digits for
+// PreviewPath returns the path of a smaller version of an image. Its number is PreviewVersion, followed by four digits for
 // the width.
 func PreviewPath(id protocol.FileID, width int) string {
-	return ScaledPath(id, protocol.PreviewRevision*10_000+width)
+	return ScaledPath(id, protocol.PreviewVersion*10_000+width)
 }
 
 // NewPartPath returns a random path for a part of an upload or an import.

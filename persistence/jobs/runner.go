@@ -23,7 +23,7 @@ import (
 const (
 	taskWorkers   = 2                     // tasks that a node runs at the same time
 	taskTimeSlice = 20 * time.Second      // after this, the job of a task with more to do returns to the queue
-	stepPause     = 50 * time.Millisecond // between two steps of a task
+	stepDelay     = 50 * time.Millisecond // between two steps of a task
 	taskAttempts  = 10                    // with river's backoff, all attempts span about four hours
 	keepCompleted = 72 * time.Hour        // how long river keeps a completed job, and so rejects its duplicates
 	pollInterval  = time.Minute           // in case a notification about a new job is lost
@@ -210,7 +210,7 @@ func (w *taskWorker) Work(ctx context.Context, _ *river.Job[taskJob]) error {
 		case time.Since(start) > taskTimeSlice:
 			return river.JobSnooze(0)
 		}
-		time.Sleep(stepPause)
+		time.Sleep(stepDelay)
 	}
 }
 

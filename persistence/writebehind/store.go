@@ -104,7 +104,9 @@ func (l *lane) commit(batch []queuedWrite) error {
 	if err != nil || len(t.leases) == 0 { // without actors there are no rows
 		return err
 	}
-	start, pauses, timeout := time.Now(), commitSchedule.Pauses(), l.writer.cfg.FirstTimeout
+	start := time.Now()
+	delays := commitSchedule.Delays()
+	timeout := l.writer.cfg.FirstTimeout
 	defer l.failure.Store(nil) // when commit returns, the lane has no outage to report
 	var lastLogged time.Time
 	for retries := 0; ; retries++ {
@@ -138,7 +140,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 				"error", persistence.OneLine(err), "queued", l.writer.rows.Load())
 		}
 		select {
-		case <-time.After(pauses.NextBackOff()):
+		case <-time.After(delays.NextBackOff()):
 		case <-l.writer.ctx.Done():
 		}
 	}

@@ -25,12 +25,12 @@ type Reader struct {
 	Site discord.Site
 
 	// Optional: see rest.Retry.
-	FirstPause time.Duration
+	FirstDelay time.Duration
 	OnWait     func(until time.Time)
 }
 
 func (r Reader) retry(window time.Duration) rest.Retry {
-	return rest.Retry{Window: window, FirstPause: r.FirstPause, OnWait: r.OnWait}
+	return rest.Retry{Window: window, FirstDelay: r.FirstDelay, OnWait: r.OnWait}
 }
 
 var botToken = regexp.MustCompile(`^(?i:Bot )?([\w-]+\.[\w-]+\.[\w-]+)$`)

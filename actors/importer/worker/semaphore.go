@@ -16,7 +16,7 @@ const (
 	// databaseWait is how long a running import keeps trying to connect to Semaphore's database.
 	// If both machines were restarted, that database may come up later than this server.
 	databaseWait  = 2 * time.Minute
-	databasePause = 2 * time.Second // between two attempts to connect
+	databaseDelay = 2 * time.Second // between two attempts to connect
 )
 
 // openDatabase opens the database of a Semaphore server. zipPath is the path of the uploaded zip file with the files of
@@ -53,7 +53,7 @@ func (t *task) openWithRetries(ctx context.Context, cfg semaphore.Config) (job i
 		job, closeSource, err = semaphore.Open(ctx, cfg)
 		isUnreachable := persistence.IsUnreachable(err) && !isZipError(err)
 		shouldRetry := isUnreachable && t.State == protocol.ImportRunning && time.Since(began) < databaseWait
-		if !shouldRetry || !pause(ctx, databasePause) {
+		if !shouldRetry || !sleep(ctx, databaseDelay) {
 			return job, closeSource, err
 		}
 	}
@@ -65,8 +65,8 @@ func isZipError(err error) bool {
 	return found
 }
 
-// pause waits for the duration d. It returns false if ctx ends first.
-func pause(ctx context.Context, d time.Duration) bool {
+// sleep waits for the duration d. It returns false if ctx ends first.
+func sleep(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-ctx.Done():
 		return false

@@ -133,7 +133,7 @@ func (t *task) importRecords(ctx context.Context, job importer.Job) (result prot
 			result, err = importer.Copy(ctx, t.Target, job, importer.Options{OnProgress: onProgress, KeepsMessages: t.KeepsMessages})
 			return err
 		})
-		if !errors.Is(err, importdb.ErrRunning) { // Copy has waited for a few seconds, so the loop needs no pause
+		if !errors.Is(err, importdb.ErrRunning) { // Copy has waited for a few seconds, so the loop needs no delay
 			break
 		}
 	}

@@ -32,7 +32,7 @@ func (s *Server) supervise(ctx context.Context) {
 	case <-ctx.Done():
 		return
 	}
-	pauses := restartSchedule.Pauses()
+	delays := restartSchedule.Delays()
 	for {
 		s.awaitLease(ctx)
 		began := time.Now()
@@ -42,9 +42,9 @@ func (s *Server) supervise(ctx context.Context) {
 			return
 		}
 		if time.Since(began) > healthyAfter {
-			pauses.Reset()
+			delays.Reset()
 		}
-		delay := pauses.NextBackOff()
+		delay := delays.NextBackOff()
 		s.log.Warn("the LiveKit server ended and is started again", "program", s.cfg.Command[0], "error", err, "delay", delay)
 		select {
 		case <-time.After(delay):

@@ -17,8 +17,8 @@ const (
 	// maxAllocations limits the allocations of a participant. A browser needs one for each of its networks and its
 	// two peer connections. Firefox starts with one for each track as well.
 	maxAllocations = 128
-	// acceptPause is the wait after an error of the listener, such as too many open files.
-	acceptPause = 100 * time.Millisecond
+	// acceptDelay is the wait after an error of the listener, such as too many open files.
+	acceptDelay = 100 * time.Millisecond
 )
 
 var (
@@ -46,7 +46,7 @@ func (s *Server) Serve(l net.Listener) {
 			return
 		}
 		if err != nil {
-			time.Sleep(acceptPause)
+			time.Sleep(acceptDelay)
 		} else if s.startSession(conn) != nil {
 			_ = conn.Close()
 		}

@@ -65,7 +65,7 @@ func (r RestoredMessages) Continue(ctx context.Context, _ protocol.Instant) (mor
 	return more, err
 }
 
-// restoreBatch then pauses for as long as the batch took, because the channel's other requests for old messages had to wait.
+// restoreBatch then waits for as long as the batch took, because the channel's other requests for old messages had to wait.
 func (r RestoredMessages) restoreBatch(ctx context.Context, item persistence.RestoringItem) (more bool, err error) {
 	if item.Channel.IsZero() {
 		return r.restoreServerBan(ctx, item)

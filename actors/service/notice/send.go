@@ -22,9 +22,9 @@ const (
 	// arrivalTimeout is how long the sender waits for the confirmations of all nodes.
 	arrivalTimeout = time.Second
 
-	// After it has sent events for fewer than smallBatch notifications, the sender pauses, so that the next ones share a transaction.
+	// After it has sent events for fewer than smallBatch notifications, the sender waits, so that the next ones share a transaction.
 	smallBatch = 100
-	sendPause  = 50 * time.Millisecond
+	sendDelay  = 50 * time.Millisecond
 )
 
 func (s *Service) startSender() {
@@ -51,7 +51,7 @@ func (s *Service) sendStep() (more bool) {
 		notifications = s.sendEvents(ctx, list)
 	})
 	if notifications > 0 && notifications < smallBatch {
-		time.Sleep(sendPause)
+		time.Sleep(sendDelay)
 	}
 	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // the server reports an outage
 		s.cfg.Log.Warn("cannot send notification events; they will be sent later", "error", err)

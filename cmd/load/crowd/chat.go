@@ -18,7 +18,7 @@ func (p *Person) Chat(ctx context.Context, interval time.Duration) {
 // ChatFrom is like Chat, with the time at which the first message is due.
 func (p *Person) ChatFrom(ctx context.Context, due time.Time, interval time.Duration) {
 	typingTime := min(maxTypingTime, interval/2)
-	for Pause(ctx, time.Until(due)-typingTime) == nil {
+	for Sleep(ctx, time.Until(due)-typingTime) == nil {
 		p.mu.Lock()
 		wasHidden := p.hidden
 		p.mu.Unlock()
@@ -34,8 +34,8 @@ func (p *Person) ChatFrom(ctx context.Context, due time.Time, interval time.Dura
 	}
 }
 
-// Pause waits for d. If ctx ends first, it returns the error of ctx.
-func Pause(ctx context.Context, d time.Duration) error {
+// Sleep waits for d. If ctx ends first, it returns the error of ctx.
+func Sleep(ctx context.Context, d time.Duration) error {
 	select {
 	case <-time.After(d):
 	case <-ctx.Done():

@@ -290,7 +290,7 @@ func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
 	where := p.visit.inConversation(fields{})
 	for left := typingTime; left > 0; left -= typingRepeat {
 		p.socket.notify("typing.start", where)
-		if err := Pause(ctx, min(left, typingRepeat)); err != nil {
+		if err := Sleep(ctx, min(left, typingRepeat)); err != nil {
 			return err
 		}
 	}

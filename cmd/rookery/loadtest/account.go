@@ -12,9 +12,9 @@ import (
 )
 
 const (
-	// minRetryPause is the shortest pause after a request that a rate limit refused. The server may demand a longer one.
-	minRetryPause = time.Second
-	// requestTimeout limits one attempt of a request. The pauses between attempts do not count.
+	// minRetryDelay is the shortest delay after a request that a rate limit refused. The server may demand a longer one.
+	minRetryDelay = time.Second
+	// requestTimeout limits one attempt of a request. The delays between attempts do not count.
 	requestTimeout = crowd.Timeout
 )
 
@@ -80,11 +80,11 @@ func (a *account) retryLimited(ctx context.Context, request func(context.Context
 			return err
 		}
 		a.onLimited()
-		wait := minRetryPause
+		wait := minRetryDelay
 		if refused, ok := errors.AsType[*load.StatusError](err); ok {
 			wait = max(wait, refused.RetryAfter)
 		}
-		if err := crowd.Pause(ctx, wait); err != nil {
+		if err := crowd.Sleep(ctx, wait); err != nil {
 			return err
 		}
 	}

@@ -30,7 +30,7 @@ const (
 	measureTime = 10 * time.Second
 	pageLoads   = 10 // in each measurement
 	minInterval = 2 * time.Second
-	// settleTime is the pause between adding users and measuring.
+	// settleTime is the delay between adding users and measuring.
 	settleTime = 3 * time.Second
 )
 
@@ -208,7 +208,7 @@ func (t *test) add(ctx context.Context, n int) error {
 
 // measure collects the latencies of one round and prints them as a row of the table. users only labels the result.
 func (t *test) measure(ctx context.Context, users int) (result, error) {
-	if err := crowd.Pause(ctx, settleTime); err != nil {
+	if err := crowd.Sleep(ctx, settleTime); err != nil {
 		return result{}, err
 	}
 	t.crowd.TakeReport() // discards the latencies so far, which were measured while users were added
@@ -217,7 +217,7 @@ func (t *test) measure(ctx context.Context, users int) (result, error) {
 	_ = person.Say(ctx, 0 /* typing time */) // the report counts failures
 	for i, end := 0, time.Now().Add(measureTime); i < pageLoads && time.Now().Before(end); i++ {
 		_ = person.LoadPage()
-		if err := crowd.Pause(ctx, time.Until(end)/time.Duration(pageLoads-i)); err != nil {
+		if err := crowd.Sleep(ctx, time.Until(end)/time.Duration(pageLoads-i)); err != nil {
 			return result{}, err
 		}
 	}

@@ -37,7 +37,7 @@ type Client struct {
 
 // NewClient returns a Client for the bot with this token.
 func NewClient(site discord.Site, token string, retry Retry) *Client {
-	retry.FirstPause = cmp.Or(retry.FirstPause, defaultFirstPause)
+	retry.FirstDelay = cmp.Or(retry.FirstDelay, defaultFirstDelay)
 	c := &Client{site: site, token: token, limits: newLimits()}
 	c.api.Retry, c.cdn.Retry, c.media.Retry = retry, retry, retry
 	c.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	defaultFirstPause, longestPause = 100 * time.Millisecond, 30 * time.Second
+	defaultFirstDelay, longestDelay = 100 * time.Millisecond, 30 * time.Second
 	// maxRateLimit is how long rate limits may hold up one request. After a day, the files of an unstored batch count as orphans.
 	maxRateLimit = 12 * time.Hour
 
@@ -28,13 +28,13 @@ const (
 // Retry says how a Client repeats requests.
 type Retry struct {
 	Window     time.Duration // how long a request may keep failing
-	FirstPause time.Duration // all other pauses are multiples of it; optional
+	FirstDelay time.Duration // all other delays are multiples of it; optional
 	// OnWait announces a long wait, on any goroutine. Without it, no one would know why nothing happens, so rate limits
 	// count against Window.
 	OnWait func(until time.Time)
 }
 
-func (r Retry) longWait() time.Duration { return 100 * r.FirstPause }
+func (r Retry) longWait() time.Duration { return 100 * r.FirstDelay }
 
 // host is a server whose requests pause together.
 type host struct {
@@ -50,12 +50,12 @@ type host struct {
 func (h *host) retry(ctx context.Context, attempt func() error) error {
 	began, failures := time.Now(), 0
 	deadline := began.Add(h.Window)
-	pauses := retry.Schedule{First: h.FirstPause, Longest: longestPause}.Pauses()
+	delays := retry.Schedule{First: h.FirstDelay, Longest: longestDelay}.Delays()
 	for {
 		err := attempt()
 		_, isRefused := errors.AsType[*Refusal](err)
 		limited, isLimited := errors.AsType[rateLimit](err)
-		wait := max(pauses.NextBackOff(), time.Duration(limited))
+		wait := max(delays.NextBackOff(), time.Duration(limited))
 		switch {
 		case err == nil:
 			h.endOutage()

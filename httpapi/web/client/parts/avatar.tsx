@@ -48,5 +48,5 @@ export function fileUrl(id: string, width?: number): string {
   return pixels ? previewUrl(id, pixels) : `/api/file/${id}`;
 }
 
-/** Browsers cache a preview for a year. `v` is the server's PreviewRevision, so a new revision replaces it. */
+/** Browsers cache a preview for a year. `v` is the server's PreviewVersion, so a new version replaces it. */
 export const previewUrl = (id: string, pixels: number) => `/api/file/${id}?w=${pixels}&v=2`;
