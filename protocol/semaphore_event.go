@@ -153,7 +153,7 @@ var (
 	SemaphoreFriendRequestDeclined  = DefineSemaphoreEvent[FriendshipRef]("friendRequestDeclined")
 	SemaphoreFriendRequestCancelled = DefineSemaphoreEvent[FriendshipRef]("friendRequestCancelled")
 	SemaphoreFriendRemoved          = DefineSemaphoreEvent[FriendshipRef]("friendRemoved")
-	SemaphoreFriendRequestNotify    = DefineSemaphoreEvent[FriendRequestAlert]("friendRequestNotify")
+	SemaphoreFriendRequestNotify    = DefineSemaphoreEvent[FriendRequestNotification]("friendRequestNotify")
 
 	SemaphoreGroupCreated     = DefineSemaphoreEvent[NewGroup]("dmGroupCreated")
 	SemaphoreGroupMemberAdded = DefineSemaphoreEvent[NewGroupMembers]("dmGroupMemberAdded")
@@ -182,8 +182,8 @@ type (
 		UserAID      UserID       `json:"userAId"`
 		UserBID      UserID       `json:"userBId"`
 	}
-	// FriendRequestAlert makes the recipient's clients show a notification.
-	FriendRequestAlert struct {
+	// FriendRequestNotification makes the recipient's clients show a notification.
+	FriendRequestNotification struct {
 		FriendshipID FriendshipID `json:"friendshipId"`
 		Sender       Author       `json:"sender"`
 		SentAt       Instant      `json:"sentAt"`

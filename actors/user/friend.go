@@ -34,36 +34,37 @@ func (s *State) requestFriend(t turn.Turn, req protocol.RequestFriend) (turn.Out
 		return turn.Outcome{}, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot send friend request to yourself")
 	}
 	request := protocol.Friendship{ID: req.ID, UserAID: s.id, UserBID: req.UserID, CreatedAt: t.Now, Status: protocol.FriendPending}
-	wantsAlert := false
+	wantsNotification := false
 	return turn.AwaitResult(func(ctx context.Context) (f protocol.Friendship, err error) {
-		if wantsAlert, err = s.db.WantsFriendRequestAlerts(ctx, req.UserID); err != nil {
+		wantsNotification, err = s.db.WantsFriendRequestNotifications(ctx, req.UserID)
+		if err != nil {
 			return f, err
 		}
 		return s.db.RequestFriend(ctx, request)
 	}, func(t turn.Turn, f protocol.Friendship) (turn.Outcome, error) {
 		out := s.friendshipChanged(f, false /* deleted */)
-		if wantsAlert && f.Status == protocol.FriendPending {
-			out.Events = append(out.Events, s.alertRecipient(t.Now, f)...)
+		if wantsNotification && f.Status == protocol.FriendPending {
+			out.Events = append(out.Events, s.notifyRecipient(t.Now, f)...)
 		}
 		return out, nil
 	})
 }
 
-// alertRecipient makes the clients of Semaphore Chat show a notification about a new request, unless they have recently.
-func (s *State) alertRecipient(now protocol.Instant, f protocol.Friendship) []protocol.Event {
-	maps.DeleteFunc(s.alertedFriends, func(_ protocol.UserID, at protocol.Instant) bool {
-		return now-at >= milliseconds(rules.FriendRequestPause)
+// notifyRecipient makes the clients of Semaphore Chat show a notification about a new request, unless they have recently.
+func (s *State) notifyRecipient(now protocol.Instant, f protocol.Friendship) []protocol.Event {
+	maps.DeleteFunc(s.notifiedFriends, func(_ protocol.UserID, at protocol.Instant) bool {
+		return now-at >= milliseconds(rules.FriendRequestInterval)
 	})
-	if _, isPaused := s.alertedFriends[f.UserBID]; isPaused {
+	if _, isRecent := s.notifiedFriends[f.UserBID]; isRecent {
 		return nil
 	}
-	if s.alertedFriends == nil {
-		s.alertedFriends = map[protocol.UserID]protocol.Instant{}
+	if s.notifiedFriends == nil {
+		s.notifiedFriends = map[protocol.UserID]protocol.Instant{}
 	}
-	s.alertedFriends[f.UserBID] = now
+	s.notifiedFriends[f.UserBID] = now
 	sender := protocol.Author{ID: s.id, Username: s.user.Username, DisplayName: s.user.DisplayName, AvatarID: s.user.AvatarID}
-	alert := protocol.FriendRequestAlert{FriendshipID: f.ID, Sender: sender, SentAt: now}
-	return []protocol.Event{protocol.SemaphoreFriendRequestNotify.With(alert).To(protocol.UserTopic(f.UserBID))}
+	notification := protocol.FriendRequestNotification{FriendshipID: f.ID, Sender: sender, SentAt: now}
+	return []protocol.Event{protocol.SemaphoreFriendRequestNotify.With(notification).To(protocol.UserTopic(f.UserBID))}
 }
 
 func (s *State) acceptFriend(t turn.Turn, req protocol.AcceptFriend) (turn.Outcome, error) {

@@ -47,8 +47,8 @@ type State struct {
 
 	receiptsForgottenAt protocol.Instant
 
-	phones         phones
-	alertedFriends map[protocol.UserID]protocol.Instant // when a friend request last alerted them; see alertRecipient
+	phones          phones
+	notifiedFriends map[protocol.UserID]protocol.Instant // when a friend request last notified them; see notifyRecipient
 }
 
 // socket is a registered connection.

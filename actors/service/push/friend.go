@@ -27,7 +27,7 @@ func (s *Sender) sendFriendRequest(ctx context.Context, id protocol.FriendshipID
 	}
 	first := &recipients[0] // all belong to one user
 	pair := [2]protocol.UserID{first.Sender.ID, first.Subscription.UserID}
-	if _, isPaused := s.requested.Get(pair); isPaused {
+	if _, isRecent := s.requested.Get(pair); isRecent {
 		return nil
 	}
 	if doNotDisturb(&first.Recipient, time.Now()) || s.isActive(ctx, first.Subscription.UserID) {

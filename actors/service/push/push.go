@@ -71,10 +71,10 @@ type Sender struct {
 	rings   expiring.Cache[protocol.GroupID, *ring]
 
 	clearing  errgroup.Group                               // the goroutines of ClearRead and ClearAlerts
-	requested expiring.Cache[[2]protocol.UserID, struct{}] // sender and recipient; see rules.FriendRequestPause
+	requested expiring.Cache[[2]protocol.UserID, struct{}] // sender and recipient; see rules.FriendRequestInterval
 
 	reporting errgroup.Group                   // the goroutines of Report, Decisions and Friendship
-	reported  expiring.Cache[string, struct{}] // see reportPause
+	reported  expiring.Cache[string, struct{}] // see reportInterval
 
 	// The refusals that were logged in the last hour. A key is the host of the push service and the HTTP status.
 	refusals expiring.Cache[string, struct{}]
@@ -107,10 +107,10 @@ func New(cfg Config) (*Sender, error) {
 	s := &Sender{
 		cfg: cfg, client: cfg.Guard.Client(requestTimeout, 0 /* redirects */), limits: newDeliveryLimits(),
 		refusals: expiring.New[string, struct{}](maxRefusals, time.Hour),
-		reported: expiring.New[string, struct{}](maxReported, reportPause),
+		reported: expiring.New[string, struct{}](maxReported, reportInterval),
 
 		rings:     expiring.New[protocol.GroupID, *ring](maxRings, defaultTTL),
-		requested: expiring.New[[2]protocol.UserID, struct{}](maxReported, rules.FriendRequestPause),
+		requested: expiring.New[[2]protocol.UserID, struct{}](maxReported, rules.FriendRequestInterval),
 	}
 	s.clearing.SetLimit(maxClearing)
 	s.ringing.SetLimit(maxRingingCalls)

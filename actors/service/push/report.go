@@ -15,10 +15,10 @@ import (
 )
 
 const (
-	reportPause   = 5 * time.Minute // between two pushes to a browser about one kind of entry in one queue
-	reportTimeout = time.Minute
-	maxReporting  = 64     // audiences that a node notifies at the same time
-	maxReported   = 10_000 // pauses that a node remembers
+	reportInterval = 5 * time.Minute // between two pushes to a browser about one kind of entry in one queue
+	reportTimeout  = time.Minute
+	maxReporting   = 64     // audiences that a node notifies at the same time
+	maxReported    = 10_000 // recent pushes that a node remembers
 )
 
 // Report notifies the reviewers of a queue that it has a new entry. Like Ring, it returns immediately and does not retry.
@@ -47,7 +47,7 @@ func (s *Sender) reportTo(ctx context.Context, to *persistence.Recipient, topic 
 		return nil
 	}
 	key := to.Subscription.ID.String() + topic
-	if _, isPaused := s.reported.Get(key); isPaused {
+	if _, isRecent := s.reported.Get(key); isRecent {
 		return nil
 	}
 	s.reported.Add(key, struct{}{})
