@@ -5,7 +5,6 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -23,9 +22,9 @@ func inBatches[K comparable, V any](run func(context.Context, []K) (map[K]V, err
 }
 
 type batchTiming struct {
-	// After a statement, the batcher pauses this long for each call but the first, up to maxPausingCalls, so that more calls
+	// After a statement, the batcher waits this long for each call but the first, up to maxDelayingCalls, so that more calls
 	// join the next one. So batches grow when calls are closer together than this, and shrink otherwise.
-	pausePerCall time.Duration
+	delayPerCall time.Duration
 	// delay is how long a call to an idle batcher waits for others. It is for calls that come in bursts, and that no user awaits.
 	delay time.Duration
 }
@@ -43,8 +42,8 @@ type batcher[K comparable, V any] struct {
 }
 
 const (
-	defaultPausePerCall = 2 * time.Millisecond
-	maxPausingCalls     = 10
+	defaultDelayPerCall = 2 * time.Millisecond
+	maxDelayingCalls    = 10
 	maxBatchKeys        = 500 // of one statement
 	batchTimeout        = 10 * time.Second
 	// maxBatchWait is how long a slow statement, for example on a lost connection, can delay the next statement.
@@ -104,7 +103,7 @@ func (b *batcher[K, V]) answerWaiting() {
 			return
 		}
 		if len(calls) < maxBatchKeys {
-			time.Sleep(cmp.Or(b.pausePerCall, defaultPausePerCall) * time.Duration(min(len(calls)-1, maxPausingCalls)))
+			time.Sleep(cmp.Or(b.delayPerCall, defaultDelayPerCall) * time.Duration(min(len(calls)-1, maxDelayingCalls)))
 		}
 	}
 }
@@ -144,13 +143,6 @@ const usersArg = `(SELECT $1::uuid[])::uuid[]` // without the second cast, = ANY
 // hiddenCount hides the value of a LIMIT or OFFSET from the planner, which then reads an index in order and stops early. Otherwise
 // it reads and sorts all rows whenever it expects fewer than that, as it does of a channel or community that its statistics lack.
 func hiddenCount(count string) string { return `(SELECT ` + count + `::bigint)` }
-
-// forEachUser returns a query that runs sql for each user in the array $1, and puts the user's ID before each row.
-// In sql, $1 is one user.
-func forEachUser(sql string) string {
-	return `SELECT of_user.id, result.* FROM unnest(` + usersArg + `) AS of_user (id), LATERAL (` +
-		strings.ReplaceAll(sql, "$1", "of_user.id") + `) AS result`
-}
 
 // useGenericPlan makes Postgres reuse a statement's first plan, for the rest of the transaction. By default, a connection
 // plans each of the first five executions anew. After a restart, that would take longer than the executions themselves.

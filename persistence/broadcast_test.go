@@ -3,6 +3,7 @@ package persistence_test
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
@@ -143,7 +144,7 @@ func TestBroadcastInHiddenChannel(t *testing.T) {
 	}
 }
 
-func TestMarkingReadCoversMissedMentionInThread(t *testing.T) {
+func TestMissedMentionInThreadStaysUnread(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()
 	r := newReaderInCrowd(t)
@@ -151,6 +152,7 @@ func TestMarkingReadCoversMissedMentionInThread(t *testing.T) {
 	r.mustStore(&persistence.MessageRow{Message: parent})
 	mark := func() {
 		progress := persistence.ReadProgress{User: r.me, In: protocol.InChannel(r.channel), Message: parent.ID, Seq: 1, SentAt: 1, At: 1, MarkNotifications: true}
+		progress.At = protocol.InstantOf(time.Now().Add(time.Hour)) // after the mention
 		if _, err := r.db.AdvanceReceipt(t.Context(), progress); err != nil {
 			t.Fatal(err)
 		}
@@ -159,7 +161,7 @@ func TestMarkingReadCoversMissedMentionInThread(t *testing.T) {
 	r.broadcast("channel")
 	r.exec(`UPDATE message SET parent_message_id = $1 WHERE id <> $1`, parent.ID)
 	mark()
-	if page := r.inbox(); page.Total != 1 || page.UnreadCount != 0 {
-		t.Errorf("%d notifications, %d unread; want one that is read", page.Total, page.UnreadCount)
+	if page := r.inbox(); page.Total != 1 || page.UnreadCount != 1 {
+		t.Errorf("%d notifications, %d unread; want one that is unread", page.Total, page.UnreadCount)
 	}
 }

@@ -82,10 +82,11 @@ var groupsAsShown = `
 var (
 	selectDirectGroup = query(groupsAsShown + ` WHERE g.id = $1 AND g.deleted_at IS NULL`)
 
-	// selectDirectGroups sorts the groups of a user by their last message, or by their creation if they have none.
-	selectDirectGroups = query(groupsAsShown + `
+	// ownDirectGroups sorts the groups of the user $1 by their last message, or by their creation if they have none.
+	ownDirectGroups = groupsAsShown + `
 		WHERE g.id IN (SELECT group_id FROM direct_message_group_member WHERE user_id = $1) AND g.deleted_at IS NULL
-		ORDER BY coalesce(last.sent_at, g.created_at) DESC, g.id DESC LIMIT $2`)
+		ORDER BY coalesce(last.sent_at, g.created_at) DESC, g.id DESC`
+	selectDirectGroups = query(ownDirectGroups + ` LIMIT $2`)
 )
 
 // Group is everything that the actor of a group of direct messages keeps in memory, besides the messages.

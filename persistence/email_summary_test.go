@@ -68,6 +68,22 @@ func TestSummaryOfReplies(t *testing.T) {
 	}
 }
 
+func TestSummaryOfInlineReply(t *testing.T) {
+	testenv.Part(t, "packages")
+	t.Parallel()
+	r := newReader(t)
+	reply := r.replyToFollower(&r.me)
+	r.queueSummary()
+	if got := r.summary(); len(got) != 1 || got[0].Replies != 0 || got[0].Mentions != 1 {
+		t.Errorf("a mention: %+v", got)
+	}
+	r.exec(`UPDATE message SET author_id = $1 WHERE id = $2`, r.me, reply.ParentMessageID)
+	r.exec(`UPDATE message SET reply_to_id = parent_message_id, reply_notifies = true WHERE id = $1`, reply.ID)
+	if got := r.summary(); len(got) != 1 || got[0].Replies != 1 || got[0].Mentions != 0 {
+		t.Errorf("a reply: %+v", got)
+	}
+}
+
 func TestSummaryOfGroup(t *testing.T) {
 	testenv.Part(t, "packages")
 	t.Parallel()

@@ -49,7 +49,7 @@ const describedExtra = `CASE WHEN coalesce(m.extra -> 'fallbackSpans', m.extra -
 var selectShownNotifications = `
 	SELECT ` + notificationColumns + `, a.id, a.username, a.display_name, a.avatar_file_id,
 		m.id, m.spans, ` + attachmentList + `, ` + describedExtra + `, m.channel_id, m.direct_message_group_id,
-		c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END, ` + nameOfThread + `
+		c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END, ` + nameOfThread + `, ` + repliedUser + `
 	FROM listed n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 	LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 	LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND ` + conversationReadable + `
@@ -104,12 +104,14 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 	var m protocol.NoticeMessage // the part of the message that the notification shows
 	var spans []byte
 	var messageID *protocol.MessageID // nil: the notification has no message, or the user may not read it
+	var replied *protocol.UserID
 	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.Attachments, &m.Extra, &m.ChannelID, &m.DirectMessageGroupID,
-		&n.CommunityID, &n.ChannelName, &n.ThreadName)
+		&n.CommunityID, &n.ChannelName, &n.ThreadName, &replied)
 	if err := row.Scan(fields...); err != nil {
 		return n, err
 	}
 	n.AuthorID = n.Author.ID // the row has none for a webhook
+	n.IsReply = protocol.IsInlineReply(n.Type, n.UserID, replied)
 	if messageID != nil {
 		m.ID, m.Spans = *messageID, spans
 		n.Message = &m

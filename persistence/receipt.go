@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -23,13 +22,17 @@ type ReceiptRow struct {
 // skip deleted users and places, and turn a deleted message into NULL. The sorting makes all transactions lock rows in one
 // order, to avoid deadlocks. column is "channel_id" or "direct_message_group_id".
 func insertReceipts(column, onConflict string) string {
+	places := "channel"
+	if column == "direct_message_group_id" {
+		places = "direct_message_group"
+	}
 	return `
 	INSERT INTO read_receipt AS r (id, user_id, ` + column + `, ` + positionOf("") + `)
 	SELECT DISTINCT ON (n.user_id, c.id) n.id, n.user_id, c.id, m.id, n.seq, n.sent_at, n.at
 	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::uuid[], $5::uuid[], $6::bigint[], $7::timestamptz[], $8::timestamptz[])
 		AS n (id, user_id, channel_id, direct_message_group_id, message_id, seq, sent_at, at)
 	JOIN app_user u ON u.id = n.user_id
-	JOIN ` + strings.TrimSuffix(column, "_id") + ` c ON c.id = n.` + column + `
+	JOIN ` + places + ` c ON c.id = n.` + column + `
 	LEFT JOIN ` + messageByID("n.message_id") + `
 	ORDER BY n.user_id, c.id, n.seq DESC
 	ON CONFLICT (user_id, ` + column + `) DO UPDATE SET (` + positionOf("") + `) = ` + onConflict
@@ -37,7 +40,7 @@ func insertReceipts(column, onConflict string) string {
 
 // positionOf lists the columns that say how far a user has read, each with a prefix such as "r.".
 func positionOf(prefix string) string {
-	return strings.ReplaceAll("?last_read_message_id, ?last_read_seq, ?last_read_sent_at, ?last_read_at", "?", prefix)
+	return prefix + "last_read_message_id, " + prefix + "last_read_seq, " + prefix + "last_read_sent_at, " + prefix + "last_read_at"
 }
 
 const movesForward = `excluded.last_read_seq > r.last_read_seq`
@@ -71,7 +74,7 @@ var selectLastRead = forChannelsAndGroups(func(column string) string {
 	return query(`
 	SELECT ` + lastReadMessage("newer.message_id", "newer.seq", column, "$2" /* place */, "$5" /* limit */) + ` FROM (
 		SELECT CASE WHEN ` + hasUnreadMark + ` THEN NULL ELSE r.last_read_message_id END AS message_id,
-			CASE WHEN ` + hasUnreadMark + ` THEN r.unread_behind ELSE r.last_read_seq END AS seq, r.last_read_seq AS receipt_seq
+			` + readSeq + ` AS seq, r.last_read_seq AS receipt_seq
 		FROM read_receipt r WHERE r.user_id = $1 AND r.` + column + ` = $2
 		UNION ALL SELECT $3::uuid, $4::bigint, $4::bigint
 		ORDER BY receipt_seq DESC, seq LIMIT 1

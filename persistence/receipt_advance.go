@@ -22,9 +22,9 @@ type readerBatchers struct {
 
 func (db *DB) newReaderBatchers() *readerBatchers {
 	return &readerBatchers{
-		counts:        inBatches(db.countUnreadPlaces, batchTiming{pausePerCall: 10 * time.Millisecond}),
-		moves:         inBatches(db.moveReceipts, batchTiming{pausePerCall: 20 * time.Millisecond}), // no screen waits for a mark
-		notifications: inBatches(db.markNotificationsRead, batchTiming{pausePerCall: 10 * time.Millisecond}),
+		counts:        inBatches(db.countUnreadPlaces, batchTiming{delayPerCall: 10 * time.Millisecond}),
+		moves:         inBatches(db.moveReceipts, batchTiming{delayPerCall: 20 * time.Millisecond}), // no screen waits for a mark
+		notifications: inBatches(db.markNotificationsRead, batchTiming{delayPerCall: 10 * time.Millisecond}),
 		senders:       inBatches(db.markSendersNotificationsRead, batchTiming{delay: 10 * time.Millisecond}),
 	}
 }
@@ -44,6 +44,7 @@ type ReadProgress struct {
 	SentAt            protocol.Instant   // of the message
 	At                protocol.Instant   // when the user has read it
 	MarkNotifications bool               // also mark notifications up to this message as read
+	MarkThreads       bool               // and with them those of all threads in the place
 }
 
 // AdvanceResult is the result of AdvanceReceipt.
@@ -66,16 +67,11 @@ func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (Advanc
 	if err != nil || !progress.MarkNotifications {
 		return r, err
 	}
-	if !r.Moved && progress.In.Group.IsZero() { // then the receipt doesn't show that a missed mention in a thread is read
-		if err := db.catchUp(ctx, progress.User); err != nil {
-			return r, err
-		}
-	}
 	receipt, err := json.Marshal(r.Event(progress))
 	if err != nil {
 		return r, err
 	}
-	reader := &notifiedReader{User: progress.User, In: progress.In, Seq: r.Seq, Receipt: string(receipt)}
+	reader := &notifiedReader{User: progress.User, In: progress.In, Seq: r.Seq, Receipt: string(receipt), Threads: progress.MarkThreads}
 	r.MarkedNotifications, _, err = db.readers.forPlace(progress.In).notifications(ctx, reader)
 	if err != nil {
 		r.NotificationsRemain = true
@@ -116,8 +112,8 @@ func (db *DB) moveReceipt(ctx context.Context, p ReadProgress) (AdvanceResult, e
 		ID: protocol.NewRandomID[protocol.AnyID](), User: p.User, In: p.In, Message: p.Message, Seq: p.Seq, SentAt: p.SentAt, At: p.At,
 	}
 	r, found, err := db.readers.forPlace(p.In).moves(ctx, mark)
-	for pause := time.Duration(0); IsLockTimeout(err); pause = time.Second { // alone, it delays no one else
-		time.Sleep(pause)
+	for delay := time.Duration(0); IsLockTimeout(err); delay = time.Second { // alone, it delays no one else
+		time.Sleep(delay)
 		var results map[*ReceiptRow]AdvanceResult
 		results, err = db.moveReceipts(ctx, []*ReceiptRow{mark})
 		r, found = results[mark]
@@ -157,29 +153,28 @@ type notifiedReader struct {
 	In      protocol.Place
 	Seq     int64  // of Receipt
 	Receipt string // for the event to the user's devices, as JSON; "": none
+	Threads bool   // see ReadProgress.MarkThreads
 }
 
 // updateNotificationsRead takes the columns of notifiedReader. For each reader with marked notifications, it stores an event
 // and returns the reader's index and the count. It locks notifications in the order of their IDs, to avoid deadlocks.
-// THREAD_REPLY notifications and mentions in followed threads stay unread. Any other notification becomes read if
-//   - it has no message, which can happen after an import, or
-//   - it is a mention in a thread reply: that counts as a mention in the place, but receipts do not cover replies, or
-//   - the user's read receipt has reached its message.
+// A receipt doesn't cover threads, whose notifications stay until the thread is opened. Any other notification becomes read if
+// the receipt has reached its message, or if it has no message, which can happen after an import.
 var updateNotificationsRead = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH due AS MATERIALIZED (
 		SELECT n.id, reader.user_id, reader.i, reader.receipt FROM (
 			SELECT DISTINCT ON (user_id, ` + column + `) *
-			FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::bigint[], $5::text[]) WITH ORDINALITY
-				AS n (user_id, channel_id, direct_message_group_id, seq, receipt, i)
-			ORDER BY user_id, ` + column + `, seq DESC
+			FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::bigint[], $5::text[], $6::boolean[]) WITH ORDINALITY
+				AS n (user_id, channel_id, direct_message_group_id, seq, receipt, threads, i)
+			ORDER BY user_id, ` + column + `, threads DESC, seq DESC
 		) AS reader, LATERAL (
 			SELECT n.id FROM notification n
 			WHERE n.user_id = reader.user_id AND n.` + column + ` = reader.` + column + ` AND NOT n.read AND NOT n.dismissed
-				AND n.type IN ('USER_MENTION', 'SPECIAL_MENTION', 'CHANNEL_MESSAGE', 'DIRECT_MESSAGE')
-				AND (n.parent_message_id IS NULL OR NOT ` + follows("n.user_id", "n.parent_message_id") + `)
-				AND (n.message_id IS NULL OR n.parent_message_id IS NOT NULL OR (SELECT seq FROM message WHERE id = n.message_id)
-					<= (SELECT last_read_seq FROM read_receipt r WHERE r.user_id = n.user_id AND r.` + column + ` = n.` + column + `))
+				AND CASE WHEN n.parent_message_id IS NOT NULL THEN reader.threads
+					ELSE n.message_id IS NULL OR (SELECT seq FROM message WHERE id = n.message_id)
+						<= (SELECT ` + readSeq + ` FROM read_receipt r WHERE r.user_id = n.user_id AND r.` + column + ` = n.` + column + `)
+				END
 			OFFSET 0
 		) AS n
 	), updated AS (

@@ -43,7 +43,7 @@ func (db *DB) ChannelEnds(ctx context.Context, user protocol.UserID, community p
 	b := &pgx.Batch{}
 	queueRowOrZero(b, &isMember, selectIsCommunityMember, user, community)
 	queueList(b, &ends, func(row pgx.CollectableRow) (ReadProgress, error) {
-		p := ReadProgress{User: user, At: now, MarkNotifications: true}
+		p := ReadProgress{User: user, At: now, MarkNotifications: true, MarkThreads: true}
 		err := row.Scan(&p.In.Channel, &p.Message, &p.Seq, &p.SentAt)
 		return p, err
 	}, selectChannelEnds, user, community, maxScanned)

@@ -34,7 +34,7 @@ var (
 	selectReminders = query(`
 		SELECT ` + reminderColumns + ` FROM (SELECT * ` + ownReminders + ` ORDER BY r.read, r.fired_at DESC, r.subject_id LIMIT $2) AS r
 		ORDER BY r.fired_at DESC, r.subject_id`)
-	selectUnreadReminders = `SELECT r.subject_id ` + ownReminders + ` AND NOT r.read ORDER BY r.fired_at DESC, r.subject_id LIMIT $2`
+	selectUnreadReminders = `SELECT r.subject_id ` + ownReminders + ` AND NOT r.read ORDER BY r.fired_at DESC, r.subject_id`
 
 	readReminders  = query(`UPDATE reminder SET read = true WHERE user_id = $1 AND NOT read AND ($2::uuid IS NULL OR subject_id = $2)`)
 	deleteReminder = query(`DELETE FROM reminder WHERE user_id = $1 AND subject_id = $2`)

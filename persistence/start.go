@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/jackc/pgx/v5"
 
@@ -54,10 +53,8 @@ type CommunityEvent struct {
 	Summary   protocol.EventSummary
 }
 
-// withLimit replaces the argument $2 of a query.
-func withLimit(sql string, limit int) string {
-	return strings.ReplaceAll(sql, "$2", strconv.Itoa(limit))
-}
+// limitTo returns the clause that ends a query with a fixed limit.
+func limitTo(rows int) string { return ` LIMIT ` + strconv.Itoa(rows) }
 
 // The arguments of selectOwnRows are those of unreadArgs, and then Readable ($8), Shown ($9), and Recent ($10 to $12).
 const readableArg = `(SELECT unnest($8::uuid[]))`
@@ -68,23 +65,27 @@ var (
 
 	ownCalls = `
 		SELECT id, NULL::uuid FROM voice_room WHERE id = ANY ($8)
-		UNION ALL SELECT NULL, id FROM voice_room WHERE id IN (` + joinedGroups + `) LIMIT $2`
+		UNION ALL SELECT NULL, id FROM voice_room WHERE id IN (` + joinedGroups + `)` + limitTo(protocol.MaxStartCalls)
 
 	ownEvents = `
 		SELECT e.community_id, e.id, e.channel_id, e.name, e.status, e.starts_at, e.created_at FROM scheduled_event e
 		WHERE e.community_id = ANY (ARRAY (` + joinedCommunities + `)) AND ` + isOpenEvent + `
 			AND (e.channel_id IS NULL OR e.channel_id IN ` + readableArg + `)
-		ORDER BY e.community_id IS DISTINCT FROM $9, e.starts_at, e.id LIMIT $2`
+		ORDER BY e.community_id IS DISTINCT FROM $9, e.starts_at, e.id` + limitTo(protocol.MaxStartEvents)
 
 	ownUnreadNotifications = `
 		SELECT id, type, channel_id, direct_message_group_id, parent_message_id FROM (
-			SELECT * FROM notification WHERE user_id = $1 AND NOT read AND NOT dismissed ORDER BY ` + keptFirst + ` LIMIT $2
+			SELECT * FROM notification WHERE user_id = $1 AND NOT read AND NOT dismissed
+			ORDER BY ` + keptFirst + limitTo(protocol.MaxNotifications) + `
 		) AS kept ORDER BY created_at DESC, id DESC`
 
 	ownUnstoredPlaces = `
 		SELECT n.channel_id, n.group_id FROM unnest($10::uuid[], $11::uuid[], $12::uuid[]) AS n (channel_id, group_id, message_id)
 		WHERE CASE WHEN n.group_id IS NULL OR n.group_id IN (` + joinedGroups + `)
 			THEN NOT ` + RowExists(`FROM message m WHERE m.id = n.message_id`) + ` END`
+
+	ownUnreadGroups = countUnreadIn("direct_message_group_id", countedGroups("$1"),
+		unreadTerms{"$1", unstoredArgs, "$6", strconv.Itoa(protocol.MaxOverviewUnread)})
 
 	ownInstanceRoles = `
 		SELECT r.id, r.name, r.actions, r.created_at, r.is_default, coalesce(r.kind, ''), ` + roleSettings + `
@@ -97,14 +98,15 @@ var (
 			(` + selectPreferences + `), (` + followedThreadsWhere(`head.channel_id = ANY ($8)`) + `),
 			ARRAY (SELECT message_id FROM saved_message WHERE user_id = $1),
 			ARRAY (` + selectUnreadStaffMessages + `),
-			ARRAY (` + withLimit(selectUnreadReminders, protocol.MaxListedReminders) + `), ARRAY (` + selectClosedGroups + `),
-			(SELECT count(*) FROM (SELECT FROM friendship WHERE user_b_id = $1 AND status = 'PENDING' LIMIT $2) AS f),
+			ARRAY (` + selectUnreadReminders + limitTo(protocol.MaxListedReminders) + `), ARRAY (` + selectClosedGroups + `),
+			(SELECT count(*) FROM (SELECT FROM friendship
+				WHERE user_b_id = $1 AND status = 'PENDING'` + limitTo(protocol.MaxFriends) + `) AS f),
 			(` + countUnreadNotifications + `), (` + selectLastLinkEvent + `), (` + selectMayReview + `)
 		FROM app_user u WHERE u.id = $1`
 )
 
 var ownRows = subqueries[OwnRows]{
-	rowInto(withLimit(ownState, protocol.MaxFriends), func(r *OwnRows) []any {
+	rowInto(ownState, func(r *OwnRows) []any {
 		s := &r.Start
 		return []any{
 			&s.User, &s.Availability, &s.Language, &r.Communities, &s.PendingCommunities, &s.Preferences, &r.followed, &s.SavedMessages,
@@ -112,21 +114,21 @@ var ownRows = subqueries[OwnRows]{
 			&s.UnreadReminders, &s.ClosedDirectMessages, &s.FriendRequests, &s.Notifications.Unread, &s.LastLinkEventAt, &r.mayReview,
 		}
 	}),
-	listInto(countUnreadIn("channel_id", channelsSince(`channel c`)+` WHERE c.id = ANY ($8)`), scanStruct[protocol.Unread],
+	listInto(countUnreadIn("channel_id", channelsSince("$1", `channel c`)+` WHERE c.id = ANY ($8)`, ofOneUser), scanStruct[protocol.Unread],
 		func(r *OwnRows) *[]protocol.Unread { return &r.UnreadChannels }),
-	listInto(strings.ReplaceAll(selectUnreadGroups, "$7", strconv.Itoa(protocol.MaxOverviewUnread)), scanStruct[protocol.Unread],
+	listInto(ownUnreadGroups, scanStruct[protocol.Unread],
 		func(r *OwnRows) *[]protocol.Unread { return &r.UnreadGroups }),
-	listInto(withLimit(selectDirectGroups, protocol.MaxStartGroups), scanDirectGroup,
+	listInto(ownDirectGroups+limitTo(protocol.MaxStartGroups), scanDirectGroup,
 		func(r *OwnRows) *[]protocol.DirectGroup { return &r.Groups }),
 	listInto(`SELECT channel_id, level FROM channel_notification_override WHERE user_id = $1`, scanStruct[ChannelLevel],
 		func(r *OwnRows) *[]ChannelLevel { return &r.Levels }),
-	listInto(withLimit(ownEvents, protocol.MaxStartEvents), scanStruct[CommunityEvent],
+	listInto(ownEvents, scanStruct[CommunityEvent],
 		func(r *OwnRows) *[]CommunityEvent { return &r.Events }),
-	listInto(withLimit(ownCalls, protocol.MaxStartCalls), scanLeadingFields[protocol.StartCall],
+	listInto(ownCalls, scanLeadingFields[protocol.StartCall],
 		func(r *OwnRows) *[]protocol.StartCall { return &r.Start.Calls }),
-	listInto(withLimit(ownUnreadNotifications, protocol.MaxNotifications), scanStruct[protocol.UnreadNotification],
+	listInto(ownUnreadNotifications, scanStruct[protocol.UnreadNotification],
 		func(r *OwnRows) *[]protocol.UnreadNotification { return &r.Start.Notifications.UnreadItems }),
-	listInto(withLimit(selectBlocked, protocol.MaxFriends), scanStruct[protocol.PublicUser],
+	listInto(blockedUsers+limitTo(protocol.MaxFriends), scanStruct[protocol.PublicUser],
 		func(r *OwnRows) *[]protocol.PublicUser { return &r.Blocked }),
 	listInto(selectMutes, scanStruct[protocol.Mute], func(r *OwnRows) *[]protocol.Mute { return &r.Start.Mutes }),
 	listInto(ownInstanceRoles, scanStruct[protocol.Role], func(r *OwnRows) *[]protocol.Role { return &r.InstanceRoles }),

@@ -29,32 +29,36 @@ func lastReadMessage(message, seq, column, place, limit string) string {
 // enteredAt is the part of channelsSince for channels that are or were private. "entered" is the user's channel_membership.
 const enteredAt = `CASE WHEN ` + isGated + ` THEN entered.joined_at WHEN c.opened_at IS NOT NULL THEN least(entered.joined_at, c.opened_at) END`
 
-// channelsSince returns a query: each channel c of the FROM clause "from", with the time since which the user $1 can read
+// channelsSince returns a query: each channel c of the FROM clause "from", with the time since which a user can read
 // it. For a public channel, that is when the user joined the community. For a private one, it is when the user entered the
 // channel. If a private channel has become public (opened_at), users who had not entered it can read it only since then.
 // A user who has never read a channel may have got sight of it with the last change of its overrides, or with a role.
-func channelsSince(from string) string {
+func channelsSince(user, from string) string {
 	return `
 	SELECT c.id, greatest(joined.joined_at, ` + enteredAt + `,
 		CASE WHEN (c.view_overridden OR c.view_changed_at IS NOT NULL)
-			AND NOT ` + RowExists(`FROM read_receipt seen WHERE seen.user_id = $1 AND seen.channel_id = c.id`) + `
+			AND NOT ` + RowExists(`FROM read_receipt seen WHERE seen.user_id = `+user+` AND seen.channel_id = c.id`) + `
 		THEN greatest(c.view_changed_at, (
 			SELECT min(coalesce(a.assigned_at, '-infinity')) FROM role_assignment a
 			JOIN permission_override o ON o.channel_id = c.id AND o.target_id = a.role_id
-			WHERE a.user_id = $1 AND a.community_id = c.community_id AND 'READ_CHANNEL' = ANY (o.allow))) END) AS since
+			WHERE a.user_id = ` + user + ` AND a.community_id = c.community_id AND 'READ_CHANNEL' = ANY (o.allow))) END) AS since
 	FROM ` + from + `
-	LEFT JOIN membership joined ON joined.user_id = $1 AND joined.community_id = c.community_id
-	LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id`
+	LEFT JOIN membership joined ON joined.user_id = ` + user + ` AND joined.community_id = c.community_id
+	LEFT JOIN channel_membership entered ON entered.user_id = ` + user + ` AND entered.channel_id = c.id`
 }
 
-// The places of the user $1, each with the time since which the user can read it. For a group's founder that time is
-// null, so that all messages count, even one that seems older than the group because clocks differ.
-var (
-	countedChannels = channelsSince(`readable_channels($1) AS readable JOIN channel c ON c.id = readable.id`)
-	countedGroups   = `SELECT g.id, CASE WHEN own.joined_at > g.created_at THEN own.joined_at END AS since
+// countedChannels is channelsSince for all channels that a user may read.
+func countedChannels(user string) string {
+	return channelsSince(user, `readable_channels(`+user+`) AS readable JOIN channel c ON c.id = readable.id`)
+}
+
+// countedGroups is countedChannels for groups. For a group's founder the time is null, so that all messages count, even one
+// that seems older than the group because clocks differ.
+func countedGroups(user string) string {
+	return `SELECT g.id, CASE WHEN own.joined_at > g.created_at THEN own.joined_at END AS since
 		FROM direct_message_group_member own JOIN direct_message_group g ON g.id = own.group_id
-		WHERE own.user_id = $1`
-)
+		WHERE own.user_id = ` + user
+}
 
 // hasUnreadMark is an SQL condition: the read receipt r has an unread mark. A mark does not move the receipt back,
 // because other users can see the receipt. Example: a user has read up to seq 50, and marks the messages from 41 on.
@@ -63,15 +67,31 @@ var (
 //	unread_while  = 50   as long as last_read_seq is 50. So reading a newer message ends the mark.
 const hasUnreadMark = `r.unread_while = r.last_read_seq`
 
+// readSeq is an SQL expression: the seq up to which the messages count as read, by the read receipt r.
+const readSeq = `CASE WHEN ` + hasUnreadMark + ` THEN r.unread_behind ELSE r.last_read_seq END`
+
 // UnstoredReceipt is a read receipt of a user that may not be in the database yet.
 type UnstoredReceipt struct {
 	In protocol.Place
 	protocol.ReadPosition
 }
 
-// unreadArgs returns the arguments for the statement of countUnreadIn. user ($1) is a protocol.UserID, or a list of them for
-// a query about many users. $2 to $5 are the unstored receipts. In each place, Postgres scans at most $6 messages, and
-// stops counting at maxCount ($7). With a maxCount of 1, the last read message may be a deleted one.
+// unreadTerms has the SQL expressions with which countUnreadIn counts.
+type unreadTerms struct {
+	user       string
+	unstored   string // four arrays with the user's unstored receipts: places, seqs, messages and times
+	maxScanned string // messages in each place
+	maxCount   string // counting stops here. With 1, the last read message may be a deleted one
+}
+
+const unstoredArgs = `$2::uuid[], $3::bigint[], $4::uuid[], $5::timestamptz[]`
+
+// The terms for unreadArgs, if its user is a protocol.UserID, and if it is a list of them.
+var (
+	ofOneUser  = unreadTerms{"$1", unstoredArgs, "$6", "$7"}
+	ofEachUser = unreadTerms{"of_user.id", unstoredArgs, "$6", "$7"}
+)
+
 func unreadArgs(user any, unstored []UnstoredReceipt, maxCount int) []any {
 	places, seqs := make([]protocol.AnyID, len(unstored)), make([]int64, len(unstored))
 	messages, at := make([]protocol.MessageID, len(unstored)), make([]protocol.Instant, len(unstored))
@@ -96,7 +116,7 @@ func unreadArgs(user any, unstored []UnstoredReceipt, maxCount int) []any {
 //
 // Messages from before the user could read a place are found by their times. A stored seq would be more exact, but each
 // new member of a community would need a row for each of its channels.
-func countUnreadIn(column, places string) string {
+func countUnreadIn(column, places string, t unreadTerms) string {
 	ids := `place.id, NULL::uuid` // the first two columns of the result: the channel and the group
 	if column == "direct_message_group_id" {
 		ids = `NULL::uuid, place.id`
@@ -105,11 +125,11 @@ func countUnreadIn(column, places string) string {
 		WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq DESC`
 	return `
 	SELECT ` + ids + `, greatest(messages.unread, CASE WHEN marked.unread THEN 1 ELSE 0 END), coalesce(mentions.unread, 0),
-		coalesce(CASE WHEN $7::int = 1 THEN last_read.message_id END,
-			` + lastReadMessage("last_read.message_id", "last_read.seq", column, "place.id", "$6") + `), last_read.at
+		coalesce(CASE WHEN ` + t.maxCount + `::int = 1 THEN last_read.message_id END,
+			` + lastReadMessage("last_read.message_id", "last_read.seq", column, "place.id", t.maxScanned) + `), last_read.at
 	FROM (` + places + `) AS place
-	LEFT JOIN read_receipt r ON r.user_id = $1 AND r.` + column + ` = place.id
-	LEFT JOIN unnest($2::uuid[], $3::bigint[], $4::uuid[], $5::timestamptz[]) AS unstored (place_id, seq, message_id, at) ON unstored.place_id = place.id
+	LEFT JOIN read_receipt r ON r.user_id = ` + t.user + ` AND r.` + column + ` = place.id
+	LEFT JOIN unnest(` + t.unstored + `) AS unstored (place_id, seq, message_id, at) ON unstored.place_id = place.id
 	CROSS JOIN LATERAL (SELECT ` + hasUnreadMark + ` AND coalesce(unstored.seq, 0) <= r.last_read_seq AS unread) AS marked
 	CROSS JOIN LATERAL (
 		SELECT CASE WHEN marked.unread THEN r.unread_behind ELSE greatest(r.last_read_seq, unstored.seq, 0) END AS seq,
@@ -121,16 +141,18 @@ func countUnreadIn(column, places string) string {
 	) AS counting
 	CROSS JOIN LATERAL (
 		SELECT count(*) FILTER (WHERE is_early IS NOT TRUE)::int AS unread FROM (
-			SELECT is_early FROM (SELECT author_id, parent_message_id, deleted_at, sent_at, ` + newestFirst + ` LIMIT $6) AS newest
-			WHERE is_early OR parent_message_id IS NULL AND deleted_at IS NULL AND author_id IS DISTINCT FROM $1
+			SELECT is_early FROM (SELECT author_id, parent_message_id, deleted_at, sent_at, ` + newestFirst + `
+				LIMIT ` + t.maxScanned + `) AS newest
+			WHERE is_early OR parent_message_id IS NULL AND deleted_at IS NULL AND author_id IS DISTINCT FROM ` + t.user + `
 				AND sent_at >= coalesce(counting.since, '-infinity')
-				AND (author_id IS NULL OR author_id <> ALL (ARRAY (SELECT blocked_id FROM user_block WHERE blocker_id = $1)))
-			LIMIT CASE WHEN $7 > 1 AND last_read.seq = 0 AND (SELECT ` + newestFirst + ` LIMIT 1) THEN 0 ELSE $7 END
+				AND (author_id IS NULL OR author_id <> ALL (ARRAY (SELECT blocked_id FROM user_block WHERE blocker_id = ` + t.user + `)))
+			LIMIT CASE WHEN ` + t.maxCount + ` > 1 AND last_read.seq = 0 AND (SELECT ` + newestFirst + ` LIMIT 1) THEN 0
+				ELSE ` + t.maxCount + ` END
 		) AS counted
 	) AS messages
 	LEFT JOIN (
 		SELECT ` + column + ` AS id, count(*)::int AS unread FROM notification n
-		WHERE user_id = $1 AND NOT read AND NOT dismissed AND ` + isMention + `
+		WHERE user_id = ` + t.user + ` AND NOT read AND NOT dismissed AND ` + isMention + `
 			AND ` + column + ` IS NOT NULL
 		GROUP BY 1
 	) AS mentions ON mentions.id = place.id
@@ -138,8 +160,8 @@ func countUnreadIn(column, places string) string {
 }
 
 var (
-	selectUnreadChannels = query(countUnreadIn("channel_id", countedChannels))
-	selectUnreadGroups   = query(countUnreadIn("direct_message_group_id", countedGroups))
+	selectUnreadChannels = query(countUnreadIn("channel_id", countedChannels("$1"), ofOneUser))
+	selectUnreadGroups   = query(countUnreadIn("direct_message_group_id", countedGroups("$1"), ofOneUser))
 )
 
 // Unread counts the unread messages of a user in all channels and groups that the user may read. It leaves out places
@@ -177,9 +199,18 @@ func (db *DB) PlacesWithUnstoredMessage(
 		selectPlacesWithUnstoredMessage, user, channels, groups, messages)
 }
 
+// markUnread sets the unread mark of the user $1 in the place $2 before the seq $3, and makes the mentions from there on unread.
+// In threads, that is only the marked message itself. They get new IDs, because a notification is reported as read only once, and
+// a push that still waits must not find them.
 var markUnread = forChannelsAndGroups(func(column string) string {
-	return query(`UPDATE read_receipt SET unread_behind = $3::bigint - 1, unread_while = last_read_seq
-		WHERE user_id = $1 AND ` + column + ` = $2 AND last_read_seq >= $3::bigint`)
+	return query(`
+	WITH mark AS (
+		UPDATE read_receipt SET unread_behind = $3::bigint - 1, unread_while = last_read_seq
+		WHERE user_id = $1 AND ` + column + ` = $2 AND last_read_seq >= $3::bigint
+	)
+	UPDATE notification n SET id = gen_random_uuid(), read = false, dismissed = false
+	WHERE n.user_id = $1 AND n.` + column + ` = $2 AND (n.read OR n.dismissed) AND ` + isMention + `
+		AND ` + RowExists(`FROM message m WHERE m.id = n.message_id AND (m.seq = $3 OR m.seq > $3 AND m.parent_message_id IS NULL)`))
 })
 
 // MarkUnread marks the messages from a seq on as unread for a user, and returns the new unread counts of the place.
@@ -188,6 +219,9 @@ var markUnread = forChannelsAndGroups(func(column string) string {
 func (db *DB) MarkUnread(
 	ctx context.Context, user protocol.UserID, in protocol.Place, seq int64, unstored protocol.ReadPosition,
 ) (protocol.Unread, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return protocol.Unread{}, err
+	}
 	if unstored.Seq > 0 { // unstored does not say when the message was sent, so SentAt gets the time of reading
 		progress := ReadProgress{User: user, In: in, Message: unstored.Message, Seq: unstored.Seq, SentAt: unstored.At, At: unstored.At}
 		if _, err := db.moveReceipt(ctx, progress); err != nil {
@@ -197,6 +231,9 @@ func (db *DB) MarkUnread(
 	if _, err := db.pool.Exec(ctx, markUnread.forPlace(in), user, in.ID(), seq); err != nil {
 		return protocol.Unread{}, TranslateError(err, "mark as unread")
 	}
+	if err := db.MarkNotificationsRead(ctx, in, []protocol.UserID{user}); err != nil { // an earlier mark may have been further back
+		return protocol.Unread{}, err
+	}
 	return db.UnreadIn(ctx, user, in, protocol.ReadPosition{} /* no unstored receipt any more */)
 }
 
@@ -205,20 +242,23 @@ var (
 		SELECT c.id, c.name FROM membership m JOIN community c ON c.id = m.community_id
 		WHERE m.user_id = $1 AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id`)
 
-	// selectOverviewsUnread adds up the unread messages and mentions of all channels of each community. Its arguments
-	// come from unreadArgs, and "counted" has the columns of protocol.Unread. The argument $1 is a list of users:
-	// forEachUser runs the query for each of them, and replaces $1 in the text with that user.
-	selectOverviewsUnread = query(forEachUser(`
-		SELECT c.id, c.name, coalesce(u.unread, 0)::int, coalesce(u.mentions, 0)::int
-		FROM membership m JOIN community c ON c.id = m.community_id
-		LEFT JOIN (
-			SELECT channel.community_id, sum(counted.unread) AS unread, sum(counted.mentions) AS mentions
-			FROM (` + countUnreadIn("channel_id", countedChannels) + `) AS counted (id, group_id, unread, mentions, message_id, at)
-			JOIN channel ON channel.id = counted.id GROUP BY 1
-		) AS u ON u.community_id = c.id
-		WHERE m.user_id = $1 AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id`))
+	// selectOverviewsUnread adds up the unread messages and mentions of all channels of each community, for each of the users $1.
+	// Its arguments come from unreadArgs, and "counted" has the columns of protocol.Unread.
+	selectOverviewsUnread = query(`
+		SELECT of_user.id, result.* FROM unnest(` + usersArg + `) AS of_user (id), LATERAL (
+			SELECT c.id, c.name, coalesce(u.unread, 0)::int, coalesce(u.mentions, 0)::int
+			FROM membership m JOIN community c ON c.id = m.community_id
+			LEFT JOIN (
+				SELECT channel.community_id, sum(counted.unread) AS unread, sum(counted.mentions) AS mentions
+				FROM (` + countUnreadIn("channel_id", countedChannels("of_user.id"), ofEachUser) + `)
+					AS counted (id, group_id, unread, mentions, message_id, at)
+				JOIN channel ON channel.id = counted.id GROUP BY 1
+			) AS u ON u.community_id = c.id
+			WHERE m.user_id = of_user.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id
+		) AS result`)
 
-	selectUnreadGroupsOf = query(forEachUser(selectUnreadGroups))
+	selectUnreadGroupsOf = query(`SELECT of_user.id, result.* FROM unnest(` + usersArg + `) AS of_user (id),
+		LATERAL (` + countUnreadIn("direct_message_group_id", countedGroups("of_user.id"), ofEachUser) + `) AS result`)
 )
 
 // Overview lists the communities of a user. If ask.Unread is true, it also counts unread messages, at most
@@ -247,7 +287,7 @@ func (db *DB) Overview(
 	return &o, TranslateError(err, "read overview of "+user.String())
 }
 
-// ofUser is a row of a query that forEachUser runs for many users at once.
+// ofUser is a row of a query about many users.
 type ofUser[T any] struct {
 	User protocol.UserID
 	Row  T

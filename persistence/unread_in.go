@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"strings"
 
 	"github.com/jackc/pgx/v5"
 
@@ -23,18 +22,16 @@ type unreadAnswer struct {
 }
 
 var selectUnreadPlaces = byPlace[string]{
-	channel: countForEachQuestion("channel_id", channelsSince(`channel c`)+` WHERE c.id = asked.channel_id`),
-	group:   countForEachQuestion("direct_message_group_id", countedGroups+` AND own.group_id = asked.direct_message_group_id`),
+	channel: countForEachQuestion("channel_id", channelsSince("asked.user_id", `channel c`)+` WHERE c.id = asked.channel_id`),
+	group: countForEachQuestion("direct_message_group_id",
+		countedGroups("asked.user_id")+` AND own.group_id = asked.direct_message_group_id`),
 }
 
 // countForEachQuestion runs countUnreadIn for the columns of unreadQuestion, and returns the question's index and the columns of
 // unreadAnswer. The two limits are $7 and $8. "notifying" has the channels whose notifications are still being made; if that queue
 // is long, any channel may be in it.
 func countForEachQuestion(column, place string) string {
-	arguments := strings.NewReplacer(
-		"$1", "asked.user_id", "$2", "ARRAY [asked."+column+"]", "$3", "ARRAY [asked.seq]", "$4", "ARRAY [asked.message_id]",
-		"$5", "ARRAY [asked.at]", "$6", "$7", "$7", "$8",
-	)
+	unstored := `ARRAY [asked.` + column + `], ARRAY [asked.seq], ARRAY [asked.message_id], ARRAY [asked.at]`
 	const longQueue = "100"
 	return query(withBehind + `, notifying AS MATERIALIZED (
 		SELECT (SELECT channel_id FROM message WHERE id = message_id) FROM notice ORDER BY queued_at LIMIT ` + longQueue + `
@@ -47,12 +44,13 @@ func countForEachQuestion(column, place string) string {
 		CASE WHEN ` + hasUnreadMark + `
 			OR (SELECT count(*) = ` + longQueue + ` OR bool_or(channel_id = asked.channel_id) FROM notifying)
 			OR ` + RowExists(`FROM notification n
-				WHERE n.user_id = asked.user_id AND NOT n.read AND NOT n.dismissed AND n.channel_id = asked.channel_id`) + `
+				WHERE n.user_id = asked.user_id AND NOT n.read AND NOT n.dismissed AND n.channel_id = asked.channel_id
+					AND n.parent_message_id IS NULL`) + `
 		THEN 0 ELSE coalesce((SELECT seq FROM message WHERE channel_id = asked.channel_id ORDER BY seq DESC LIMIT 1), 0) END
 	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::uuid[], $5::bigint[], $6::timestamptz[]) WITH ORDINALITY
 		AS asked (user_id, channel_id, direct_message_group_id, message_id, seq, at, i)
 	LEFT JOIN LATERAL (SELECT * FROM read_receipt WHERE user_id = asked.user_id AND channel_id = asked.channel_id OFFSET 0) AS r ON true
-	LEFT JOIN LATERAL (` + arguments.Replace(countUnreadIn(column, place)) + ` OFFSET 0)
+	LEFT JOIN LATERAL (` + countUnreadIn(column, place, unreadTerms{"asked.user_id", unstored, "$7", "$8"}) + ` OFFSET 0)
 		AS counted (channel_id, group_id, unread, mentions, message_id, at) ON true`)
 }
 

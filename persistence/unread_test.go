@@ -110,7 +110,7 @@ func TestUnread(t *testing.T) {
 		t.Errorf("back = %+v", a)
 	}
 	want(1, 1, persistence.UnstoredReceipt{In: in, Seq: 3, At: 1})  // older than the stored one
-	if a := read(6, true); !a.Moved || a.MarkedNotifications != 2 { // without replies and dismissed notifications
+	if a := read(6, true); !a.Moved || a.MarkedNotifications != 3 { // also a reply that has no thread to open
 		t.Errorf("with notifications = %+v", a)
 	}
 	want(0, 0)
@@ -231,7 +231,7 @@ func TestNotificationsUpToReceiptAreRead(t *testing.T) {
 		markNotifications bool
 		want              int64 // notifications that this step marks as read
 	}{
-		{1, true, 2}, // the first message, and the reply, because receipts do not cover threads
+		{1, true, 1}, // not the reply, because receipts do not cover threads
 		{1, true, 0},
 		{3, false, 0},
 		{1, true, 2}, // messages 2 and 3, because the receipt was at 3 already

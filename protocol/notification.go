@@ -14,6 +14,12 @@ const (
 	NoticeThreadReply    = "THREAD_REPLY"
 )
 
+// IsInlineReply reports whether a notification says "replied" and not "mentioned you". Semaphore Chat has no type for a reply,
+// so both are a NoticeUserMention. replied is the Message.RepliedUser of its message.
+func IsInlineReply(noticeType string, notified UserID, replied *UserID) bool {
+	return noticeType == NoticeUserMention && replied != nil && *replied == notified
+}
+
 // Notification levels. They say which messages of a channel a user wants to be notified of.
 const (
 	LevelAll      = "all"
@@ -70,6 +76,7 @@ type ShownNotification struct {
 	CommunityID *CommunityID   `json:"communityId"`
 	ChannelName *string        `json:"channelName,omitempty"` // absent if Message is null
 	ThreadName  *string        `json:"threadName,omitempty"`  // if its thread or post has a name; absent if Message is null
+	IsReply     bool           `json:"isReply,omitempty"`     // this USER_MENTION is a reply to a message of the user
 }
 
 // NotificationPage contains notifications of the caller, the newest first.
@@ -104,7 +111,7 @@ type NotificationSettings struct {
 	// OverridesCommunities says that the user has chosen the level "mentions". Without it, that level follows each community's default.
 	OverridesCommunities bool `json:"overridesCommunities,omitempty"`
 
-	FriendRequestNotifications bool `json:"friendRequestNotifications"` // the apps of Semaphore Chat alert on a friend request
+	FriendRequestNotifications bool `json:"friendRequestNotifications"` // the apps of Semaphore Chat notify of a friend request
 }
 
 // ChannelOverride is a user's notification level for one channel. It overrides the user's default level.
@@ -297,6 +304,7 @@ type (
 		ParentMessageID      *MessageID     `json:"parentMessageId,omitempty"` // only for a reply in a thread
 		AuthorNickname       *string        `json:"authorNickname,omitempty"`  // in the community
 		ThreadName           *string        `json:"threadName,omitempty"`      // if the thread or post has a name
+		IsReply              bool           `json:"isReply,omitempty"`         // this USER_MENTION is a reply to a message of the user
 
 		// Transient marks a message that notifies only because of its community's default level. It's in no list or count, so
 		// notificationRead follows at once.

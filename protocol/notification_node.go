@@ -27,6 +27,8 @@ type AddedNotifications struct {
 	Items []AddedNotification `json:"i"`
 	// Age is set if the events are repeated after a crash. Clients that have connected since have counted them already.
 	Age time.Duration `json:"a,omitempty"`
+
+	RepliedUser *UserID `json:"r,omitempty"` // see Message.RepliedUser
 }
 
 // Users returns the user of each item.
@@ -77,6 +79,7 @@ func (n *AddedNotifications) Payload(i int) []byte {
 	if IsAlertID(item.ID) {
 		b = append(b, `"transient":true,`...)
 	}
+	b = appendIf(b, IsInlineReply(item.Type, item.User, n.RepliedUser), `"isReply":true,`)
 	return append(b, n.Tail...)
 }
 

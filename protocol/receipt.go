@@ -23,13 +23,14 @@ type (
 		Echo *bool `json:"echo" cbor:"-" rule:"optional,bool"`
 	}
 	// MarkUnread marks a message and all later ones as unread for the caller. That lasts until the caller marks a message of the
-	// conversation as read or writes one. Other users see no change.
+	// conversation as read or writes one. Other users see no change. The notifications of mentions and direct messages among them
+	// become unread too, under new IDs and without a push.
 	MarkUnread struct {
 		MessageID            MessageID  `json:"messageId" rule:"uuid"`
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
 	}
-	// MarkCommunityRead marks all channels that the caller may read in a community as read.
+	// MarkCommunityRead marks all channels that the caller may read in a community as read, with the notifications of their threads.
 	MarkCommunityRead struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	}
@@ -173,7 +174,8 @@ var (
 	// DM, all members also get one with the reader's userId, username, displayName and avatarUrl, unless the reader has read by
 	// sending a message.
 	EventReadReceiptUpdated = DefineEvent[ReadReceiptUpdated]("readReceiptUpdated")
-	// EventUnreadUpdated reports that the user has marked messages as unread again. The user's own devices get it.
+	// EventUnreadUpdated reports that the user has marked messages as unread again. The user's own devices get it, and should
+	// load the unread notifications again.
 	EventUnreadUpdated = DefineEvent[Unread]("unreadUpdated")
 	// EventPeerReadUpdated is readReceiptUpdated with the added fields that the other members of a group get.
 	EventPeerReadUpdated = EventType[PeerReadUpdated](EventReadReceiptUpdated)

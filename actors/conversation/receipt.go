@@ -91,6 +91,7 @@ func (s *State) markRead(t turn.Turn, req protocol.MarkRead) (turn.Outcome, erro
 }
 
 func (s *State) markUnread(t turn.Turn, req protocol.MarkUnread) (turn.Outcome, error) {
+	delete(s.notified.readBy, t.Caller.UserID) // the caller's mentions become unread again
 	return s.checkedReadGrant(t, req.ChannelID, req.DirectMessageGroupID, req.MessageID)
 }
 

@@ -28,6 +28,9 @@ func (s *Service) threadReplies(c command[protocol.ListReplies], grant *protocol
 		return json.RawMessage(`{"replies":[]}`), nil
 	}
 	page, err := s.cfg.DB.ThreadPage(c, *grant)
+	if err == nil && c.Caller.UsesFlags { // such a client has no other request that says that its user has opened a thread
+		_, err = s.cfg.DB.ReadThreadNotifications(c, c.Caller.UserID, grant.Parent)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -854,6 +854,10 @@ func (w Push) Replied(name string) string {
 	return w.l.text("push.replied", "name", name)
 }
 
+func (w Push) RepliedToYou(name string) string {
+	return w.l.text("push.repliedToYou", "name", name)
+}
+
 func (w Push) ReportAutoMod() string {
 	return w.l.text("push.report.autoMod")
 }

@@ -89,6 +89,8 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	switch {
 	case delivery.Type == protocol.NoticeDirectMessage:
 		title, body = words.MessageFrom(author), cmp.Or(text, words.NewMessage())
+	case text == "" && protocol.IsInlineReply(delivery.Type, delivery.User, delivery.RepliedUser):
+		body = words.RepliedToYou(author)
 	case text == "":
 		body = bodyWithoutText(words, delivery.Type, author)
 	default:

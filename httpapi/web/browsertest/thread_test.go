@@ -38,12 +38,15 @@ func TestWaysIntoThread(t *testing.T) {
 
 	oskar.Until(`document.title.includes("(1)")`)
 	oskar.Go(general)
-	oskar.Until(`!document.title.includes("(1)")`)
-	oskar.See("You were mentioned in a thread.")
+	oskar.See("A thread has a mention or reply for you.")
+	oskar.Open(general) // also after a reload
+	oskar.See("A thread has a mention or reply for you.")
+	oskar.Until(`document.title.includes("(1)")`)
 	oskar.Screenshot("thread-mention")
 	oskar.Click("Open thread")
 	oskar.See("Step 54")
-	oskar.SeeNot("You were mentioned in a thread.")
+	oskar.SeeNot("A thread has a mention or reply for you.")
+	oskar.Until(`!document.title.includes("(1)")`)
 
 	oskar.Open(general + "/" + first)
 	oskar.Until(`((row) => row && row.getBoundingClientRect().top > 0 && row.getBoundingClientRect().bottom < innerHeight)(

@@ -109,22 +109,21 @@ worker.addEventListener("push", (event) => {
   event.waitUntil(Promise.all([lastPush, worker.navigator.setAppBadge?.().catch(() => undefined)]));
 });
 
-/** Shows one notification for each conversation or reminder. It replaces that of an open page (notice/alert.ts). */
+/**
+ * Shows one notification for each conversation or reminder. It replaces that of an open page (notice/notify.ts).
+ * It never keeps an earlier text, because the worker doesn't learn when that message is deleted or read.
+ */
 async function showMessage({ title, body, tag: id, data }: Push) {
   const conversation = data.type !== "REMINDER" && data.messageId && (data.channelId ?? data.directMessageGroupId);
   const tag = conversation || id;
   const earlier = await worker.registration.getNotifications({ tag });
   const ids = [...new Set([...earlier.flatMap((one) => one.data?.ids ?? []), data.notificationId ?? id])].slice(-99);
-  // Pushes can arrive out of order, and IDs begin with the time. Small talk hides no mention.
-  const rank = `${data.type === "CHANNEL_MESSAGE" ? 0 : 1}${data.messageId}`;
-  const kept = earlier.find((one) => one.data?.shown?.rank > rank)?.data.shown;
-  const shown: { title: string; body: string; path: string } = kept ?? { title, body, path: pathOf(data), rank };
   for (const one of earlier) one.close(); // Safari doesn't replace by tag, and other browsers would do it silently
-  await worker.registration.showNotification(ids.length > 1 ? `${shown.title} (${ids.length})` : shown.title, {
-    body: shown.body,
+  await worker.registration.showNotification(ids.length > 1 ? `${title} (${ids.length})` : title, {
+    body,
     tag,
     ...icons,
-    data: { path: shown.path, ids, conversation, shown },
+    data: { path: pathOf(data), ids, conversation },
   });
 }
 

@@ -2,7 +2,7 @@ import { Bell, BellOff, CheckCheck } from "lucide";
 import { MenuItem, Submenu } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { type MuteTarget, mute, muteOf, unmute } from "../state/mute";
-import { unreadOf } from "../state/unread";
+import { hasUnread } from "../state/unread";
 import { text } from "../text";
 import { clock } from "../text/format";
 
@@ -14,8 +14,7 @@ interface MarkReadProps {
 
 /** The menu entry that marks conversations as read, if any of them is unread. */
 export function MarkReadItem({ conversations, hasUnreadEvents, mark }: MarkReadProps) {
-  if (!hasUnreadEvents && !conversations.some(({ id }) => unreadOf(id).messages + unreadOf(id).mentions > 0))
-    return null;
+  if (!hasUnreadEvents && !conversations.some(({ id }) => hasUnread(id))) return null;
   return (
     <MenuItem icon={CheckCheck} onClick={() => mark().catch(toastFailure)}>
       {text.notice.markAsRead}

@@ -137,6 +137,11 @@ export function Chat({ where, communityId, messageId }: Props) {
               <MessageList key={shown.isStored} messages={shown} communityId={communityId} />
             )}
           </Boundary>
+          {threadMention && channel?.forum && (
+            <div class={css.dock}>
+              <ThreadMention parentId={threadMention} />
+            </div>
+          )}
           {!channel?.forum && (
             <div class={css.dock}>
               {threadMention && <ThreadMention parentId={threadMention} />}

@@ -18,7 +18,6 @@ import { me } from "../state/me";
 import { selfAssignableRoles } from "../state/member-role";
 import { mayInCommunity, mayInvite } from "../state/permission";
 import { go, pathOf } from "../state/route";
-import { markCommunityRead } from "../state/unread";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import { openInvite } from "./invite";
@@ -127,4 +126,4 @@ const confirmLeaving = (communityId: string, name: string) =>
   });
 
 export const markEverythingRead = (communityId: string) =>
-  Promise.all([markCommunityRead(communityId, channelsIn(communityId).peek()), markEventsSeen(communityId)]);
+  Promise.all([command("receipt.markCommunity", { communityId }), markEventsSeen(communityId)]);

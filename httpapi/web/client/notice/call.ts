@@ -13,7 +13,7 @@ import { isQuiet, preference, timeOfDay } from "./preference";
 /** Rings for incoming calls, and shows them on the desktop while they ring. */
 export function listenForCalls() {
   onRing((ring, ended) => {
-    alertCallee(ring, ended).catch(() => undefined); // the page shows the call anyway
+    notifyCallee(ring, ended).catch(() => undefined); // the page shows the call anyway
     ended.addEventListener("abort", closeEnded);
     setTimeout(closeEnded, ringTimeMs); // a push can arrive after an early end
   });
@@ -21,7 +21,7 @@ export function listenForCalls() {
   addEventListener("focus", closeEnded);
 }
 
-async function alertCallee(ring: Ring, ended: AbortSignal) {
+async function notifyCallee(ring: Ring, ended: AbortSignal) {
   const isNotifier = claimNotification(ring, ended);
   const settings = await preference.settled();
   if (ended.aborted || isSilenced(ring.dmGroupId) || (settings && isQuiet(settings, timeOfDay(new Date())))) return;

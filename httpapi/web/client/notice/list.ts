@@ -142,4 +142,5 @@ on("userBanned", ({ communityId, userId }) => isMe(userId) && removeCommunity(co
 on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {
   if (!userIds.some(isMe)) remove(({ directMessageGroupId }) => directMessageGroupId === id);
 });
+on("unreadUpdated", () => void (isShown && loadNewest())); // mentions that are unread again have new IDs
 onResync(() => void ((notifications.peek() || failure.peek()) && loadNewest()));

@@ -7,27 +7,27 @@ import { onUnreadStaffMessage } from "../state/staff-message";
 import { endInView, isAttentive } from "../state/unread";
 import { on, onResync } from "../wire/connection";
 import { desktopNotifications, serviceWorker } from "../wire/secure";
-import { alertUser, closeRead } from "./alert";
 import { listenForCalls } from "./call";
 import { renewPush, unregister } from "./device";
-import { alertOfReminder } from "./reminder-alert";
-import { alertReviewer } from "./report";
-import { alertOfStaffMessage } from "./staff-alert";
+import { closeRead, notifyUser } from "./notify";
+import { notifyOfReminder } from "./notify-reminder";
+import { notifyOfStaffMessage } from "./notify-staff";
+import { notifyReviewer } from "./report";
 
-/** Alerts the user of new notifications, and keeps push notifications working. */
+/** Notifies the user of new notifications, and keeps push notifications working. */
 export function listenForNotifications() {
   on("newNotification", (notice) => {
-    if (!notice.read && !isBeingRead(notice)) void alertUser(notice);
+    if (!notice.read && !isBeingRead(notice)) void notifyUser(notice);
   });
   unreadItems.follow(() => void closeRead());
   on("readReceiptUpdated", ({ channelId }) => void (channelId && closeRead(channelId)));
   effect(() => void (isAttentive.value && closeRead(endInView.value)));
-  on("reminderFired", (reminder) => void alertOfReminder(reminder));
+  on("reminderFired", (reminder) => void notifyOfReminder(reminder));
   unreadReminders.follow(() => void closeRead());
   route.subscribe((opened) => void readReminderAt(opened));
   listenForCalls();
-  on("reportsChanged", (change) => void alertReviewer(change));
-  onUnreadStaffMessage((message) => void alertOfStaffMessage(message));
+  on("reportsChanged", (change) => void notifyReviewer(change));
+  onUnreadStaffMessage((message) => void notifyOfStaffMessage(message));
   onResync(() => {
     // If this fails, the settings show whether push notifications are still on, and the next connection tries again.
     if (desktopNotifications?.permission === "granted") renewPush().catch(() => undefined);

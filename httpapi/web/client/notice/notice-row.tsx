@@ -66,15 +66,13 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
       <span class={css.face}>
         <Avatar user={author} />
         <i>
-          <Icon of={icons[notice.type] ?? MessagesSquare} />
+          <Icon of={notice.isReply ? Reply : (icons[notice.type] ?? MessagesSquare)} />
         </i>
       </span>
       <a href={path} onClick={open}>
         <span class={css.what}>
           <span>
-            {rich((slot) =>
-              notificationTitle(notice.type, slot(<b>{nameIn(notice.communityId, author)}</b>), group?.id),
-            )}
+            {rich((slot) => notificationTitle(notice, slot(<b>{nameIn(notice.communityId, author)}</b>), group?.id))}
           </span>
           {threadId && all.length > 1 && <small>{text.chat.replyCount(all.length)}</small>}
           {isWholeConversation && unread > 1 && <small>{text.chat.newBelow(unread)}</small>}

@@ -17,9 +17,9 @@ import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
 import * as inbox from "./inbox.module.css";
+import { senderOf, titleOf } from "./notify-staff";
 import * as saved from "./saved.module.css";
 import { RoundIcon } from "./saved-content";
-import { senderOf, titleOf } from "./staff-alert";
 import * as css from "./staff-messages.module.css";
 
 /** Further messages that were read wait behind a button, so that they don't push notifications off the screen. */

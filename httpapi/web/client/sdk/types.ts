@@ -92,7 +92,7 @@ export interface Operations {
   "audit.listOfServer": { in: ListServerAudit; out: AuditLog };
   /** Returns what `audit.undo` would undo, without changing anything. Needs the permission VIEW_MODERATION_LOGS. Not for bots. */
   "audit.previewUndo": { in: PreviewUndo; out: UndoPreview };
-  /** Undoes what a person or bot has done in a community since a time. It begins with the newest action, and uses the caller's permissions. Each request does a part: repeat it while the reply has a token. A UUID of all zeros as `actorId` stands for all deleted accounts, which the audit log doesn't tell apart. Needs the permission VIEW_MODERATION_LOGS. Not for bots. */
+  /** Undoes what a person or bot has done in a community since a time. It begins with the newest action, and uses the caller's permissions. Each request does a part: repeat it while the reply has a token. For a deleted account, `actorId` is the ID of one of its entries in the audit log. A UUID of all zeros stands for all deleted accounts. Needs the permission VIEW_MODERATION_LOGS. Not for bots. */
   "audit.undo": { in: UndoActions; out: UndoProgress };
   /** Adds an AutoMod rule to a community. All channels apply it by the time of the reply. Needs the permission UPDATE_COMMUNITY. */
   "automod.create": { in: CreateAutoModRule; out: AutoModRule };
@@ -772,9 +772,9 @@ export interface Operations {
   "receipt.mark": { in: MarkRead; out: Receipt };
   /** `receipt.markCommunity` that returns the read positions that have moved. */
   "receipt.markChannels": { in: MarkChannelsRead; out: ReadReceiptUpdated[] };
-  /** Marks all channels that the caller may read in a community as read. */
+  /** Marks all channels that the caller may read in a community as read, with the notifications of their threads. */
   "receipt.markCommunity": { in: MarkCommunityRead; out: null };
-  /** Marks a message and all later ones as unread for the caller. That lasts until the caller marks a message of the conversation as read or writes one. Other users see no change. Needs the permission READ_MESSAGE. */
+  /** Marks a message and all later ones as unread for the caller. That lasts until the caller marks a message of the conversation as read or writes one. Other users see no change. The notifications of mentions and direct messages among them become unread too, under new IDs and without a push. Needs the permission READ_MESSAGE. */
   "receipt.markUnread": { in: MarkUnread; out: Unread };
   /** Returns how far the other members of a direct message group have read. Needs the permission READ_MESSAGE. */
   "receipt.peers": { in: ListPeerReads; out: PeerRead[] };
@@ -1360,7 +1360,7 @@ export interface Events {
   "timeoutRemoved": TimeoutRemoved;
   /** Reports that a channel out of focus has new messages. Only sessions in the mode "focused" get it. A passive session gets it once, at the first such message, and the others get counts of what they have not received. */
   "unread": UnreadOutOfFocus;
-  /** Reports that the user has marked messages as unread again. The user's own devices get it. */
+  /** Reports that the user has marked messages as unread again. The user's own devices get it, and should load the unread notifications again. */
   "unreadUpdated": Unread;
   /** Reports that a message or a thread reply has changed, and has its new state. The conversation's readers get it. Inline replies get no event when their original changes, so also apply it to each replyTo with this ID. */
   "updateMessage": NewMessage;
@@ -4790,7 +4790,7 @@ export interface GrantAppeal {
 
 /** The reply to `report.grant`. */
 export interface GrantedAppeal {
-  /** something stays in the trash, because the caller may not restore it */
+  /** something hasn't come back: the caller may not restore it, or it's lost */
   isPartial: boolean;
 }
 
@@ -6479,6 +6479,8 @@ export interface NewNotification {
   communityId: string | null;
   createdAt: string;
   directMessageGroupId: string | null;
+  /** this USER_MENTION is a reply to a message of the user */
+  isReply?: boolean;
   message: NoticeMessage | null;
   messageId: string | null;
   notificationId: string;
@@ -6597,7 +6599,7 @@ export interface NotificationSettings {
   dndTimezone?: string;
   /** all day, or from `dndStartTime` to `dndEndTime` if these are set */
   doNotDisturb: boolean;
-  /** the apps of Semaphore Chat alert on a friend request */
+  /** the apps of Semaphore Chat notify of a friend request */
   friendRequestNotifications: boolean;
   id: string;
   /** Says that the user has chosen the level "mentions". Without it, that level follows each community's default. */
@@ -9060,6 +9062,8 @@ export interface ShownNotification {
   /** the user has removed it from the list */
   dismissed: boolean;
   id: string;
+  /** this USER_MENTION is a reply to a message of the user */
+  isReply?: boolean;
   /** null: the message was deleted, or the user may not read it any more */
   message: NoticeMessage | null;
   messageId: string | null;
@@ -9793,7 +9797,7 @@ export interface UndoPreview {
   posts?: number;
 }
 
-/** The reply to `audit.undo`. */
+/** The reply to `audit.undo`. An action counts as failed if any part of it has. */
 export interface UndoProgress {
   continuationToken?: string;
   failed: UndoGroup[];
@@ -9948,6 +9952,7 @@ export interface UpdateCommunity {
   description?: string | null;
   fileRetentionDays?: number | null;
   id: string;
+  /** an empty text removes it */
   language?: string | null;
   logRetentionDays?: number | null;
   /** Changing any retention period needs DELETE_COMMUNITY, because a short one deletes much data. */

@@ -10,7 +10,7 @@ import { toastFailure } from "../parts/toast";
 import type { Category } from "../sdk/types";
 import { channelsIn } from "../state/channel";
 import { mayInCommunity } from "../state/permission";
-import { markConversationRead, peekUnread } from "../state/unread";
+import { hasUnread, markConversationRead } from "../state/unread";
 import { text } from "../text";
 
 /** The menu of a category in the sidebar. */
@@ -19,8 +19,7 @@ export function CategoryMenu({ category, ...menu }: MenuProps & { category: Cate
   const channels = (channelsIn(communityId).value ?? []).filter(({ categoryId }) => categoryId === category.id);
   const mayChange = mayInCommunity("UPDATE_CHANNEL", communityId);
   const markRead = async () => {
-    for (const { id } of channels)
-      if (peekUnread(id).messages + peekUnread(id).mentions > 0) await markConversationRead({ kind: "channel", id });
+    for (const { id } of channels) if (hasUnread(id)) await markConversationRead({ kind: "channel", id });
   };
   return (
     <Menu label={category.name} titled {...menu}>

@@ -1,4 +1,4 @@
-import { computed, signal } from "@preact/signals";
+import { computed } from "@preact/signals";
 import { maxNotifications } from "../sdk/limits";
 import type { NewNotification, UnreadNotification } from "../sdk/types";
 import { on, read } from "../wire/connection";
@@ -67,46 +67,11 @@ export function removeUnread(isRead: (item: UnreadItem) => boolean) {
   if (ids.size > 0) unreadItems.change((items) => items.filter(({ id }) => !ids.has(id)));
 }
 
-/**
- * Reading a conversation marks the mentions in its threads as read, except in followed threads.
- * They all stay here until the user has seen them.
- */
-const unseenMentions = signal<readonly UnreadItem[]>([]);
+/** The unread notifications of a conversation and its threads. */
+export const unreadItemsIn = (conversationId: string) =>
+  unreadItems.value?.filter((item) => conversationOf(item).id === conversationId) ?? [];
 
-/** Removes the notifications that reading a conversation marks as read. */
-export function removeUnreadIn(conversationId: string) {
-  const isRead = (item: UnreadItem) => conversationOf(item).id === conversationId && item.type !== "THREAD_REPLY";
-  const inThreads = mentionsInThreads(conversationId);
-  if (inThreads.length > 0)
-    unseenMentions.value = distinct([...inThreads, ...unseenMentions.peek()]).slice(0, maxNotifications);
-  removeUnread((item) => isRead(item) && !item.parentMessageId); // only the server knows all followed threads
-}
-
-/** The unread mentions in the threads of a conversation. */
-export const mentionsInThreads = (conversationId: string) =>
-  (unreadItems.peek() ?? []).filter(
-    (item) => item.parentMessageId && mentionTypes.has(item.type) && conversationOf(item).id === conversationId,
-  );
-
-/** How many mentions have outlasted reading a conversation, so that reading it again is of no use. */
-export const lastingMentions = (conversationId: string) =>
-  mentionsInThreads(conversationId).filter(({ id }) => unseenMentions.peek().some((item) => item.id === id)).length;
-
-function forgetMentionsInThread(parentId: string) {
-  const others = unseenMentions.peek().filter((item) => item.parentMessageId !== parentId);
-  if (others.length < unseenMentions.peek().length) unseenMentions.value = others;
-}
-on("deleteMessage", ({ messageId }) => forgetMentionsInThread(messageId));
-
-/** Removes the notifications about the replies in a thread. */
-export function removeUnreadInThread(parentId: string) {
-  forgetMentionsInThread(parentId);
-  removeUnread((item) => item.parentMessageId === parentId);
-}
-
-const aboutReplies = computed(() =>
-  distinct([...(unreadItems.value ?? []), ...unseenMentions.value].filter((item) => item.parentMessageId)),
-);
+const aboutReplies = computed(() => unreadItems.value?.filter((item) => item.parentMessageId) ?? []);
 
 /** How many replies in a thread have notified the user, who hasn't seen them yet. */
 export const unseenRepliesTo = (parentId: string) =>
@@ -141,3 +106,4 @@ on("newNotification", ({ notificationId: id, type, channelId, directMessageGroup
 on("notificationRead", ({ notificationId }) =>
   unreadItems.change((items) => items.filter(({ id }) => id !== notificationId)),
 );
+on("unreadUpdated", () => unreadItems.invalidate()); // the marked mentions are unread again

@@ -8,15 +8,7 @@ import { historyOf } from "./history";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";
-import {
-  lastingMentions,
-  mentionCounts,
-  mentionsInThreads,
-  removeUnread,
-  removeUnreadIn,
-  removeUnreadInThread,
-  unreadItems,
-} from "./notification";
+import { isForUser, mentionCounts, removeUnread, unreadItems, unreadItemsIn } from "./notification";
 import { throttled } from "./throttle";
 
 // Events raise the counts. When an event may have lowered one, the client asks the server. TestMarksEqualFreshLoad checks
@@ -63,7 +55,10 @@ export function unreadOf(id: string): Unread {
   return { messages: counted || (announcedSeq ? 1 : 0), mentions: mentionCounts.value.get(id) ?? 0, lastRead };
 }
 
-/** The same, for code that must not run again when the value changes. */
+/** Whether marking a conversation as read would change anything, in it or in its threads. */
+export const hasUnread = (id: string) => unreadOf(id).messages + unreadItemsIn(id).length > 0;
+
+/** Like `unreadOf`, for code that must not run again when the value changes. */
 export const peekUnread = (id: string) => untracked(() => unreadOf(id));
 
 /** Whether the user is looking at this page: its window has the focus and is visible. */
@@ -343,8 +338,10 @@ on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {
 });
 
 on("newNotification", (notice) => {
-  const isRead = !notice.transient && !notice.parentMessageId && isReadAtOnce(conversationOf(notice).id);
-  if (!isRead) return;
+  const where = conversationOf(notice);
+  if (notice.transient || notice.parentMessageId || !isReadAtOnce(where.id)) return;
+  const { lastRead } = peekUnread(where.id);
+  if (lastRead) markRead(where, lastRead); // no new message follows if an edit has added the mention
   removeUnread(({ id }) => id === notice.notificationId);
   sendMarksSoon(); // the other devices show the notification until then
 });
@@ -442,14 +439,15 @@ async function sendMark(mark: Mark) {
   reconcilePosition(where, receipt.lastReadMessageId);
 }
 
-/** Marks everything up to a message as read, on all devices. That includes mentions in unfollowed threads. */
+/** Marks everything up to a message as read, on all devices. Threads stay unread until they are opened. */
 export function markRead(where: Conversation, messageId: string) {
   const { id } = where;
-  const { messages, mentions, lastRead } = peekUnread(id);
-  const isCaughtUp = messages === 0 && mentions <= lastingMentions(id);
+  const { messages, lastRead } = peekUnread(id);
+  const covered = untracked(() => unreadItemsIn(id)).filter((item) => !item.parentMessageId);
+  const isCaughtUp = messages === 0 && !covered.some(isForUser);
   if (markedUnread === id || (lastRead === messageId && isCaughtUp)) return;
   entryOf(id).value = { counted: 0, lastRead: messageId };
-  removeUnreadIn(id);
+  removeUnread((item) => covered.includes(item));
   const mark = { where, messageId };
   unsent.set(id, mark);
   unconfirmed.set(id, mark);
@@ -460,27 +458,16 @@ export function markRead(where: Conversation, messageId: string) {
 
 /** Marks the notifications about the replies in a thread as read, on all devices. */
 export function markThreadRead(parentMessageId: string) {
-  removeUnreadInThread(parentMessageId);
+  removeUnread((item) => item.parentMessageId === parentMessageId);
   unsentThreads.add(parentMessageId);
   sendMarksSoon();
 }
 
-function markMentioningThreadsRead(conversationId: string) {
-  for (const { parentMessageId } of mentionsInThreads(conversationId)) {
-    if (parentMessageId) markThreadRead(parentMessageId);
-  }
-}
-
-/** Marks all of a conversation as read, which need not be open. */
+/** Marks a conversation and its threads as read. It need not be open. */
 export async function markConversationRead(where: Conversation) {
-  markMentioningThreadsRead(where.id);
+  for (const { parentMessageId } of unreadItemsIn(where.id)) if (parentMessageId) markThreadRead(parentMessageId);
   const last = (await historyOf(where).end()).messages.at(-1);
   if (last) await command("receipt.mark", { lastReadMessageId: last.id, ...conversationFields(where) });
-}
-
-export async function markCommunityRead(communityId: string, channels: readonly { id: string }[] = []) {
-  for (const { id } of channels) markMentioningThreadsRead(id);
-  await command("receipt.markCommunity", { communityId });
 }
 
 /** Marks a message and all newer ones as unread, on all devices. */

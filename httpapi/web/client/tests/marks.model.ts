@@ -14,7 +14,7 @@ import { followVisibility, openTimeline, timelineOf } from "../state/timeline";
 import * as unread from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { setAccessToken } from "../wire/access";
-import { connect, disconnect } from "../wire/connection";
+import { command, connect, disconnect } from "../wire/connection";
 
 declare const process: { argv: string[]; exit(code: number): never };
 
@@ -223,7 +223,7 @@ const actions: Record<string, [weight: number, play: (place: Place) => unknown]>
   "hide the page": [3, () => setHidden(true)],
   "show the page": [1, () => setHidden(false)],
   "mark as read": [1, unread.markConversationRead],
-  "mark the community as read": [1, () => unread.markCommunityRead(communityId)],
+  "mark the community as read": [1, () => command("receipt.markCommunity", { communityId })],
   "mute or unmute": [
     3,
     ({ kind, id }) => {

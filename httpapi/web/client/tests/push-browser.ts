@@ -33,7 +33,13 @@ function newSubscription(key: string) {
 export const workerHandlers = new Map<string, (event: object) => void>();
 
 /** The notifications that are showing. As in Safari, one doesn't replace another with its tag. */
-export const showing = new Set<{ title: string; tag: string; silent?: boolean; data?: { path?: string } }>();
+export const showing = new Set<{
+  title: string;
+  body?: string;
+  tag: string;
+  silent?: boolean;
+  data?: { path?: string };
+}>();
 
 const registration = {
   pushManager,

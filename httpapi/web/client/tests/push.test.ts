@@ -108,7 +108,20 @@ test("the worker shows one notification for each conversation", async () => {
   );
 });
 
-test("a push for a call alerts unless a page has shown that call", async () => {
+test("a push shows its own text, also after a mention", async () => {
+  showing.clear();
+  for (const [type, body] of [
+    ["USER_MENTION", "deleted since"],
+    ["CHANNEL_MESSAGE", "small talk"],
+  ]) {
+    const data = { json: () => ({ title: "#quay", body, tag: body, data: { type, channelId: "q", messageId: body } }) };
+    await new Promise((waitUntil) => workerHandlers.get("push")?.({ data, waitUntil }));
+  }
+  const shown = [...showing].map(({ title, body }) => `${title}: ${body}`);
+  assert.deepEqual(shown, ["#quay (2): small talk"]);
+});
+
+test("a push for a call sounds unless a page has shown that call", async () => {
   const data = { json: () => ({ title: "push", tag: "call-g-1", data: { type: "CALL", directMessageGroupId: "g" } }) };
   const registration = await serviceWorker?.ready;
   for (const [ringsUntil, want] of [

@@ -3234,6 +3234,7 @@ export type Texts = {
       "CHANNEL_MESSAGE": (name: Value) => string;
       "THREAD_REPLY": (name: Value) => string;
     };
+    "repliedToYou": (name: Value) => string;
     "markRead": string;
     "groupMessage": (name: Value) => string;
     "dismiss": string;
@@ -4955,8 +4956,6 @@ export type Texts = {
     "open": string;
     "sinceEntry": (name: Value) => string;
     "title": (name: Value) => string;
-    "sinceEntryOfDeleted": string;
-    "titleOfDeleted": string;
     "stopFirst": string;
     "since": string;
     "chooseTime": string;

@@ -17,26 +17,26 @@ import { isQuiet, preference, timeOfDay } from "./preference";
 import { playSound } from "./sound";
 import { notificationTitle } from "./title";
 
-const smallTalkPause = 30_000;
-/** When each conversation has last alerted the user. */
-const alertedAt = new Map<string, number>();
+const alertInterval = 30_000;
+/** When each conversation has last notified the user. */
+const notifiedAt = new Map<string, number>();
 
 /** Plays a sound and shows a notification on the desktop, if the user wants that. */
-export async function alertUser(notice: NewNotification) {
+export async function notifyUser(notice: NewNotification) {
   const { id } = conversationOf(notice);
-  if (notice.transient && Date.now() - (alertedAt.get(id) ?? 0) < smallTalkPause) return;
-  alertedAt.set(id, Date.now());
-  if (!(await soundAlert(notice.notificationId, id, channelOf(id)?.categoryId ?? null, notice.communityId))) return;
+  if (notice.transient && Date.now() - (notifiedAt.get(id) ?? 0) < alertInterval) return;
+  notifiedAt.set(id, Date.now());
+  if (!(await notifyBySound(notice.notificationId, id, channelOf(id)?.categoryId ?? null, notice.communityId))) return;
   const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
   const place = notice.channelName ? `#${notice.channelName}` : isGroupDM(id) && nameOfGroup(id);
-  const title = [notificationTitle(notice.type, author, id), place].filter(Boolean).join(" · ");
+  const title = [notificationTitle(notice, author, id), place].filter(Boolean).join(" · ");
   const body = notice.message ? describeMessage(notice.message, notice.communityId) : "";
   // A push notification for the same conversation has the same tag, and replaces this one.
   await showOnDesktop(title, body, id || notice.notificationId, pathOfNotification(notice), id);
 }
 
 /** Plays a sound, if the user wants one from these places. Returns whether to notify on the desktop too. */
-export async function soundAlert(id: string, ...from: (string | null)[]): Promise<boolean> {
+export async function notifyBySound(id: string, ...from: (string | null)[]): Promise<boolean> {
   if (isSilenced(...from)) return false;
   const settings = await preference.settled();
   if (!settings || isQuiet(settings, timeOfDay(new Date()))) return false; // without them, it may be a quiet hour
@@ -45,7 +45,7 @@ export async function soundAlert(id: string, ...from: (string | null)[]): Promis
   return settings.desktopEnabled && !document.hasFocus();
 }
 
-/** Whether this is the first tab that alerts the user of a notification. The others must stay quiet. */
+/** Whether this is the first tab that gives the user a notification. The others must stay quiet. */
 function isFirst(id: string): Promise<boolean> {
   const manager = locks;
   if (!manager) return isFirstByStorage(id);
@@ -55,17 +55,17 @@ function isFirst(id: string): Promise<boolean> {
       resolve(lock !== null);
       return lock ? new Promise((release) => setTimeout(release, 3000)) : undefined;
     };
-    void manager.request(`alert:${id}`, { ifAvailable: true }, hold);
+    void manager.request(`notified:${id}`, { ifAvailable: true }, hold);
   });
 }
 
 /** The same without locks. Tabs may write at the same time, so each checks a moment later whose entry has remained. */
 async function isFirstByStorage(id: string): Promise<boolean> {
-  if (recall("alert")?.startsWith(id)) return false;
+  if (recall("notified")?.startsWith(id)) return false;
   const entry = `${id} ${newUuid()}`;
-  remember("alert", entry);
+  remember("notified", entry);
   await new Promise((resolve) => setTimeout(resolve, 100));
-  return (recall("alert") ?? entry) === entry;
+  return (recall("notified") ?? entry) === entry;
 }
 
 export async function showOnDesktop(title: string, body: string, tag: string, path: string, conversation?: string) {
