@@ -9,24 +9,22 @@ import (
 )
 
 var (
-	// selectAppealedSanction finds the acts by their time. Those that have changed a ban belong to it.
+	// selectAppealedSanction reads a timeout that was replaced from the last of its messages, which has all the acts.
 	selectAppealedSanction = query(`
-		SELECT s.id, s.kind, s.user_id, s.lifted_at IS NULL AND coalesce(s.ends_at > now(), true), coalesce(s.act_ids, ARRAY (
-			SELECT e.id FROM audit_entry e WHERE e.community_id = $2 AND e.created_at > s.created_at - interval '1 minute'
-				AND e.created_at < CASE s.kind WHEN 'ban' THEN coalesce(s.lifted_at, s.ends_at, 'infinity')
-					ELSE s.created_at + interval '1 minute' END
-				AND (e.kind = 'moderation.' || replace(s.kind, 'warning', 'warn') AND e.user_id = s.user_id
-					OR e.kind IN ('raid.' || s.kind, CASE s.kind WHEN 'kick' THEN 'member.remove' END)
-						AND e.id IN (SELECT i.act_id FROM trash_row t JOIN trash_item i ON i.id = t.item_id
-							WHERE t.user_id = s.user_id AND t.source = 'member'))
-			ORDER BY abs(extract(epoch FROM s.created_at - e.created_at)) LIMIT CASE s.kind WHEN 'ban' THEN 100 ELSE 1 END))
-		FROM report r JOIN staff_message s ON s.id = ` + appealedID + `
+		SELECT s.id, s.kind, s.user_id, last.lifted_at IS NULL AND coalesce(last.ends_at > now(), true), last.act_ids
+		FROM report r JOIN staff_message s ON s.id = ` + appealedID + ` CROSS JOIN LATERAL (
+			SELECT * FROM staff_message o WHERE o.user_id = s.user_id AND o.kind = s.kind
+				AND (o.id = s.id OR s.kind = 'timeout' AND o.act_ids @> s.act_ids)
+			ORDER BY cardinality(o.act_ids) DESC LIMIT 1) AS last
 		WHERE r.id = $3 AND r.community_id = $2 AND r.status = 'open' AND ` + seesInCommunity("$1"))
 
-	lockItemsOfActs = query(`
-		SELECT id, channel_id IS NULL, user_id IS NULL FROM trash_item
-		WHERE act_id = ANY ($1) AND coalesce(user_id, $2) = $2 AND kept_until IS NOT NULL AND NOT restoring
+	lockSharedItems = query(`
+		SELECT id, kind FROM trash_item WHERE act_id = ANY ($1) AND user_id IS NULL AND kept_until IS NOT NULL AND NOT restoring
 		ORDER BY id FOR UPDATE`)
+	selectItemsOfUser = query(`
+		SELECT ` + actionItemColumns + ` FROM trash_item i
+		WHERE act_id = ANY ($1) AND user_id = $2 AND kept_until IS NOT NULL AND NOT restoring
+		ORDER BY channel_id IS NOT NULL, deleted_at DESC`)
 
 	// splitMember and splitMessages move what the item $1 has of the user $2 to the new item $3.
 	splitMember = splitItem(`
@@ -50,7 +48,7 @@ var (
 	// Restoring an item would end the cleanup of everyone in its act.
 	selectIsCleaningOthers = query(`SELECT EXISTS (SELECT FROM cleanup WHERE act_id = ANY ($1) AND user_id <> $2)`)
 
-	liftAppealedSanction = query(liftStaffMessage("$1"))
+	liftAppealedSanction = query(liftStaffMessagesWhere + `id = $1`)
 )
 
 var errStillRemoving = protocol.Conflict(protocol.ReasonConflict, "Messages are still being removed. Try again in a few minutes")
@@ -80,50 +78,35 @@ func (db *DB) AppealedSanction(ctx context.Context, q ReportQueue, appeal protoc
 		q.Viewer, q.Community, appeal)
 }
 
-// SanctionItem is an item in the trash. It has members or messages, of one user or of several.
-type SanctionItem struct {
-	ID                  protocol.AnyID
-	HasMembers, IsMixed bool
-}
-
-// ItemsOfSanction returns the items in the trash that have what a sanction has removed. If an item has the things of several
-// people, it moves the user's to a new one.
-func (db *DB) ItemsOfSanction(ctx context.Context, s AppealedSanction) (own []SanctionItem, err error) {
-	err = db.InTx(ctx, func(tx pgx.Tx) error {
-		own = nil
+// ActionOfSanction returns what the trash has of a sanction. If an item has the things of several people, it first moves the
+// user's to a new one.
+func (db *DB) ActionOfSanction(ctx context.Context, s AppealedSanction) (*LoggedAction, error) {
+	a := &LoggedAction{}
+	a.Entry.UserID = &s.User
+	err := db.InTx(ctx, func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, errStillRemoving, selectIsCleaningOthers, s.Acts, s.User); err != nil {
 			return err
 		}
-		items, err := Collect(ctx, tx, scanStruct[SanctionItem], lockItemsOfActs, s.Acts, s.User)
+		shared, err := CollectMap[protocol.AnyID, protocol.TrashKind](ctx, tx, lockSharedItems, s.Acts)
 		if err != nil {
 			return err
 		}
-		for _, i := range items {
-			if !i.IsMixed {
-				own = append(own, i)
-				continue
-			}
-			split, part := splitMessages, protocol.NewID[protocol.AnyID]()
-			if i.HasMembers {
+		b := &pgx.Batch{}
+		for id, kind := range shared {
+			split := splitMessages
+			if kind == protocol.TrashedKick || kind == protocol.TrashedBan {
 				split = splitMember
 			}
-			added, err := tx.Exec(ctx, split, i.ID, s.User, part)
-			if err != nil {
-				return err
-			}
-			if added.RowsAffected() > 0 {
-				own = append(own, SanctionItem{ID: part, HasMembers: i.HasMembers})
-			}
-			if _, err := tx.Exec(ctx, releaseEmptiedItem, i.ID); err != nil {
-				return err
-			}
+			b.Queue(split, id, s.User, protocol.NewID[protocol.AnyID]())
+			b.Queue(releaseEmptiedItem, id)
 		}
-		return nil
+		queueList(b, &a.Items, scanStruct[ActionItem], selectItemsOfUser, s.Acts, s.User)
+		return tx.SendBatch(ctx, b).Close()
 	})
-	return own, TranslateError(err, "find what a sanction has removed")
+	return a, TranslateError(err, "find what a sanction has removed")
 }
 
-// LiftSanction tells a user that a sanction was taken back, unless a trigger has.
+// LiftSanction tells a user that a sanction was taken back, unless lifting it has done that.
 func (db *DB) LiftSanction(ctx context.Context, s AppealedSanction) error {
 	defer db.wakeNotificationWorkers()
 	return db.exec(ctx, "lift a sanction", liftAppealedSanction, s.ID)

@@ -91,6 +91,7 @@ var (
 		WHERE r.id = found.id RETURNING r.id`)
 
 	deleteCleanup = query(`DELETE FROM cleanup WHERE act_id = $1`)
+	stopCleanups  = query(`DELETE FROM cleanup WHERE act_id = ANY ($1) AND user_id <> $2`)
 )
 
 // CleanupTerms say what a sanction removes.
@@ -114,11 +115,7 @@ func queueCleanup(ctx context.Context, b *pgx.Batch, act ModerationAct, users ..
 	if act.Cleanup.Since == 0 {
 		return
 	}
-	id := protocol.NewID[protocol.AnyID]()
-	if record := AuditOf(ctx); record != nil {
-		id = record.ID
-	}
-	b.Queue(insertCleanup, id, users, act.Community, act.Cleanup.Channels, act.Moderator, act.Reason, act.At, act.Cleanup.Since)
+	b.Queue(insertCleanup, actOf(ctx), users, act.Community, act.Cleanup.Channels, act.Moderator, act.Reason, act.At, act.Cleanup.Since)
 }
 
 // Cleanups lists at most limit unfinished cleanups, the oldest first.
@@ -161,4 +158,9 @@ func (db *DB) CleanUpReports(ctx context.Context, c Cleanup) ([]protocol.AnyID, 
 // FinishCleanup records that a cleanup has nothing left to remove.
 func (db *DB) FinishCleanup(ctx context.Context, c Cleanup) error {
 	return db.exec(ctx, "finish a cleanup", deleteCleanup, c.Act)
+}
+
+// StopCleanups ends the cleanups of some acts, except those of the caller's own messages.
+func (db *DB) StopCleanups(ctx context.Context, acts []protocol.AnyID, caller protocol.UserID) error {
+	return db.exec(ctx, "stop cleanups", stopCleanups, acts, caller)
 }

@@ -65,7 +65,7 @@ var (
 	// insertMembership leaves it to a trigger whether a person must accept the rules. A bot ($5) never must.
 	insertMembership = query(`
 		INSERT INTO membership (id, joined_at, user_id, community_id, pending, unasked)
-		VALUES ($1, $2, $3, $4, CASE WHEN $5 THEN false END, $6) RETURNING pending`)
+		VALUES ($1, $2, $3, $4, CASE WHEN $5 THEN false END, $6)`)
 
 	// selectBlocksAdder returns whether the user $1 blocks the user $2, or the owner of that bot.
 	selectBlocksAdder = query(`
@@ -148,9 +148,10 @@ type NewMember struct {
 
 // AddedMember is what Postgres knows about a new member.
 type AddedMember struct {
-	IsInstanceOwner, IsPending bool
-	Newcomer                   *Newcomer  // nil for a bot
-	Returned                   []Holdings // one, if a kick or ban was undone
+	Membership      *protocol.Membership
+	IsInstanceOwner bool
+	Newcomer        *Newcomer  // nil for a bot
+	Returned        []Holdings // one, if a kick or ban was undone
 }
 
 // AddMember stores a membership. It returns NotFound if the
@@ -190,7 +191,9 @@ func (db *DB) addMember(ctx context.Context, tx pgx.Tx, n NewMember) (added Adde
 		}
 	}
 	b := &pgx.Batch{}
-	queueRowOrZero(b, &added.IsPending, insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID, bot, isUnasked)
+	b.Queue(insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID, bot, isUnasked)
+	b.Queue(resumeMembership, m.UserID, m.CommunityID)
+	queueRowOrNil(b, &added.Membership, scanLeadingFields[protocol.Membership], selectMemberRow, m.CommunityID, m.UserID)
 	b.Queue(recordJoin, m.UserID, m.CommunityID, n.Invite, n.AddedBy)
 	if n.CreateRole {
 		b.Queue(insertRole, roleArgs(m.CommunityID, n.Role)...)
@@ -223,23 +226,6 @@ func queueRemoval(b *pgx.Batch, community protocol.CommunityID, lost *LostAccess
 	b.Queue(deleteBotRole, community, users)
 	queueList(b, &lost.Aliases, pgx.RowTo[protocol.AliasGroupID], deleteMemberAliases, community, users)
 	b.Queue(deleteMembership, community, users)
-}
-
-// RemoveMember is KickMember without an entry in the moderation log.
-func (db *DB) RemoveMember(ctx context.Context, lease Lease, act ModerationAct) (LostAccess, error) {
-	var lost LostAccess
-	b := &pgx.Batch{}
-	queueTrashMembers(ctx, b, act, 0 /* until */, act.Target)
-	queueRemoval(b, act.Community, &lost, act.Target)
-	b.Queue(preventArrival, act.Community, act.Target)
-	queueStaffMessage(b, NewStaffMessage{User: act.Target, Community: act.Community, Kind: protocol.StaffKick, At: act.At})
-	err := db.fencedTx(ctx, lease, "remove member", func(tx pgx.Tx) error {
-		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil {
-			return err
-		}
-		return tx.SendBatch(ctx, b).Close()
-	})
-	return lost, err
 }
 
 // LeaveCommunity is RemoveMember for a user's own decision. It returns errIfLastAdmin for the last Community Admin.

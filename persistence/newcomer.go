@@ -44,7 +44,8 @@ var (
 	putNewcomer = query(`
 		INSERT INTO newcomer (community_id, user_id, joined_at)
 		SELECT community_id, user_id, joined_at FROM membership WHERE user_id = $1 AND community_id = coalesce($2, community_id)
-		ON CONFLICT (user_id, community_id) DO UPDATE SET joined_at = excluded.joined_at, released = false`)
+		ON CONFLICT (user_id, community_id) DO UPDATE SET joined_at = excluded.joined_at,
+			released = newcomer.released AND newcomer.joined_at = excluded.joined_at`)
 
 	selectNewcomer  = query(newcomerRows + ` WHERE n.community_id = $1 AND n.user_id = $2`)
 	selectNewcomers = query(newcomerRows + ` JOIN membership m USING (community_id, user_id)

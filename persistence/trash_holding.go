@@ -8,8 +8,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A member's holdings are their roles, private channels and nickname. Items can be restored in any order, because a row that can't
-// come back yet passes to the item that is in its way: a later kick or ban, its deleted role or category, or a waiting item.
+// A member's holdings are their roles, private channels, mention groups, interest in events, and the columns of their membership.
+// Items can be restored in any order, because a row that can't come back yet passes to the item that is in its way: a later kick or
+// ban, the deleted object that it belongs to, or a waiting item.
 //
 // A waiting item has the holdings of those whose kick or ban was undone, until they rejoin. No one can list or restore it. Like
 // a kick or ban, it has a row with the source 'member' for each of its users.
@@ -30,7 +31,7 @@ func passRows(condition, item string) string {
 	return query(`UPDATE trash_row t SET item_id = ` + item + ` WHERE t.item_id = $1 AND ` + condition + ` AND ` + item + ` IS NOT NULL`)
 }
 
-const isHolding = `t.source IN ('member', 'role_assignment', 'channel_membership')`
+const isHolding = `t.source IN ('member', 'role_assignment', 'channel_membership', 'alias_group_member', 'event_interest')`
 
 var (
 	passToLaterRemoval = passRows(isHolding, firstItemOfUser(`i.kind <> 'WAITING' AND i.deleted_at > $3`))
@@ -38,9 +39,10 @@ var (
 	passToParent       = query(`
 		WITH parent AS MATERIALIZED (
 			SELECT id, target_id::text FROM trash_item
-			WHERE community_id = $2 AND kind IN ('ROLE', 'CATEGORY') AND kept_until IS NOT NULL AND id <> $1)
+			WHERE community_id = $2 AND kind IN ('ROLE', 'CATEGORY', 'ALIAS_GROUP', 'EVENT') AND kept_until IS NOT NULL AND id <> $1)
 		UPDATE trash_row t SET item_id = parent.id FROM parent
-		WHERE t.item_id = $1 AND parent.target_id IN (t.content ->> 'role_id', t.content ->> 'category_id')`)
+		WHERE t.item_id = $1 AND parent.target_id IN (
+			t.content ->> 'role_id', t.content ->> 'category_id', t.content ->> 'alias_group_id', t.content ->> 'event_id')`)
 
 	selectTrashedHoldings = query(`
 		SELECT user_id, array_remove(array_agg((content ->> 'role_id')::uuid), NULL),
@@ -67,6 +69,17 @@ var (
 			DELETE FROM trash_row t WHERE item_id = $1 AND source = 'member' AND ` + isRowOfUsers("$3") + ` RETURNING user_id, content)
 		UPDATE membership m SET nickname = content ->> 'nickname', folded_nickname = content ->> 'folded_nickname' FROM taken
 		WHERE m.community_id = $2 AND m.user_id = taken.user_id AND m.nickname IS NULL AND content ->> 'nickname' IS NOT NULL`)
+
+	// resumeMembership gives the new membership of the user $1 in the community $2 the columns of the oldest one that is waiting.
+	resumeMembership = query(`
+		UPDATE membership m SET pending = m.pending AND was.pending, joined_at = was.joined_at, last_broadcast = was.last_broadcast,
+			muted_until = was.muted_until, mutes = was.mutes, hide_muted = was.hide_muted, notification_level = was.notification_level,
+			suppress_everyone = was.suppress_everyone, suppress_roles = was.suppress_roles,
+			list_position = was.list_position, folder = was.folder, events_seen_at = was.events_seen_at
+		FROM (SELECT r.* FROM trash_row t JOIN trash_item i ON i.id = t.item_id, jsonb_populate_record(NULL::membership, t.content) AS r
+			WHERE t.user_id = $1 AND t.source = 'member' AND i.community_id = $2 AND i.kind = 'WAITING' AND i.kept_until IS NOT NULL
+				AND r.joined_at IS NOT NULL ORDER BY r.joined_at LIMIT 1) AS was
+		WHERE m.user_id = $1 AND m.community_id = $2`)
 
 	selectHoldings = query(`
 		SELECT u.id, ` + rolesOfUser("u.id", "$1") + `,
@@ -131,7 +144,7 @@ func giveHoldings(ctx context.Context, tx pgx.Tx, item protocol.AnyID, community
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return nil, err
 	}
-	for _, table := range []string{"role_assignment", "channel_membership"} {
+	for _, table := range []string{"role_assignment", "channel_membership", "alias_group_member", "event_interest"} {
 		if _, err := restoreRows(ctx, tx, table, `t.item_id = $1 AND `+isRowOfUsers("$2"), item, members); err != nil {
 			return nil, err
 		}

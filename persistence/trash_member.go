@@ -16,7 +16,10 @@ var (
 	// trashMembers leaves out kicked bots, which can't rejoin, and a moderator's repetition of their own ban until $4.
 	trashMembers = query(`
 		INSERT INTO trash_row (item_id, source, user_id, content)
-		SELECT i.id, 'member', u.id, jsonb_build_object('nickname', m.nickname, 'folded_nickname', m.folded_nickname)
+		SELECT i.id, 'member', u.id, coalesce(to_jsonb(m) - '{id,user_id,community_id}'::text[], '{}')
+			|| jsonb_build_object('had_overrides', EXISTS (SELECT FROM permission_override o WHERE o.user_id = m.user_id AND o.allow <> '{}'
+				AND $2 IN (SELECT community_id FROM channel WHERE id = o.channel_id
+					UNION ALL SELECT community_id FROM category WHERE id = o.category_id)))
 		FROM trash_item i, app_user u LEFT JOIN membership m ON m.user_id = u.id AND m.community_id = $2
 		WHERE i.id = $1 AND u.id = ANY ($3) AND (i.kind = 'BAN' OR NOT u.bot) AND NOT EXISTS (
 			SELECT FROM community_ban b WHERE b.community_id = $2 AND b.user_id = u.id AND b.active
@@ -29,6 +32,8 @@ var (
 			AND NOT EXISTS (SELECT FROM sso_identity i WHERE i.user_id = r.user_id AND r.role_id = ANY (i.role_ids))`),
 		trashRows("channel_membership", `r.user_id = ANY ($3)
 			AND (SELECT community_id FROM channel c WHERE id = r.channel_id AND `+isGated+`) = $2`),
+		trashRows("alias_group_member", `r.user_id = ANY ($3) AND (SELECT community_id FROM alias_group WHERE id = r.alias_group_id) = $2`),
+		trashRows("event_interest", `r.user_id = ANY ($3) AND (SELECT community_id FROM scheduled_event WHERE id = r.event_id) = $2`),
 		query(`
 			INSERT INTO trash_row (item_id, source, user_id, content)
 			SELECT $1, 'community_ban', user_id, jsonb_build_object('user_id', user_id, 'moderator_id', moderator_id,
@@ -52,7 +57,8 @@ var (
 		DELETE FROM trash_row t WHERE t.source = 'community_ban' AND t.user_id = ANY (` + usersInItem + `) AND t.item_id = ` + laterBan)
 	passToLaterBan = passRows(`t.source = 'community_ban'`, laterBan)
 
-	// revertBans undoes the bans of the item $1 from the time $3. It logs and returns the users whom $4 thereby unbans at the time $5.
+	// revertBans undoes the bans of the item $1 from the time $3. It returns the users who are thereby unbanned at the time $4.
+	// A moderator's repetition of their own ban has no item, so it's undone with it.
 	revertBans = query(`
 		WITH reverted AS (
 			UPDATE community_ban b SET delete_messages_since = NULL, active = old.user_id IS NOT NULL,
@@ -61,12 +67,12 @@ var (
 				moderator_id = CASE WHEN old.user_id IS NULL THEN b.moderator_id
 					ELSE (SELECT id FROM app_user WHERE id = old.moderator_id) END
 			FROM unnest(` + usersInItem + `) AS t (user_id)
-			LEFT JOIN ` + trashed("community_ban") + ` AS old ON old.user_id = t.user_id AND coalesce(old.expires_at > $5, true)
-			WHERE b.community_id = $2 AND b.user_id = t.user_id AND b.active AND b.created_at <= $3 AND ` + laterBan + ` IS NULL
+			LEFT JOIN ` + trashed("community_ban") + ` AS old ON old.user_id = t.user_id AND coalesce(old.expires_at > $4, true)
+			WHERE b.community_id = $2 AND b.user_id = t.user_id AND b.active AND ` + laterBan + ` IS NULL
+				AND (b.created_at <= $3 OR b.moderator_id = (SELECT deleter_id FROM trash_item WHERE id = $1)) IS NOT FALSE
 				AND NOT EXISTS (SELECT FROM membership m WHERE m.community_id = $2 AND m.user_id = t.user_id)
 			RETURNING b.user_id, b.active)
-		INSERT INTO moderation_log (id, community_id, target_user_id, moderator_id, action, created_at, audited)
-		SELECT gen_random_uuid(), $2, user_id, $4, 'UNBAN_USER', $5, true FROM reverted WHERE NOT active RETURNING target_user_id`)
+		SELECT user_id FROM reverted WHERE NOT active`)
 
 	// allowArrival is the reverse of preventArrival.
 	allowArrival = query(`
@@ -118,7 +124,7 @@ func (db *DB) RestoreMembers(ctx context.Context, lease Lease, item TrashItemRow
 			b := limit.batch(selectTrashedBanHasRank, now, item.Community, item.ID)
 			b.Queue(forgetUndoneBan, item.ID, item.Community, item.At)
 			b.Queue(passToLaterBan, item.ID, item.Community, item.At)
-			queueList(b, &r.Unbanned, pgx.RowTo[protocol.UserID], revertBans, item.ID, item.Community, item.At, by, now)
+			queueList(b, &r.Unbanned, pgx.RowTo[protocol.UserID], revertBans, item.ID, item.Community, item.At, now)
 			if err := tx.SendBatch(ctx, b).Close(); err != nil {
 				return err
 			}
@@ -128,6 +134,7 @@ func (db *DB) RestoreMembers(ctx context.Context, lease Lease, item TrashItemRow
 		}
 		b := &pgx.Batch{}
 		b.Queue(deleteCleanup, item.Act)
+		queueLiftMembers(ctx, b, item, by, r.Unbanned)
 		b.Queue(allowArrival, item.ID, item.Community)
 		b.Queue(startWaiting, item.ID, now, item.Community, protocol.NewID[protocol.AnyID]())
 		return tx.SendBatch(ctx, b).Close()

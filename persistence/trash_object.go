@@ -222,6 +222,10 @@ func (o *trashObject) restore(ctx context.Context, tx pgx.Tx, item TrashItemRow)
 	if o.rename != "" {
 		b.Queue(o.rename, item.ID, item.Community)
 	}
+	if len(o.owned) > 0 { // the rows of removed members wait for their return
+		b.Queue(passToLaterRemoval, item.ID, item.Community, item.At)
+		b.Queue(passToWaitingItem, item.ID, item.Community)
+	}
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return err
 	}

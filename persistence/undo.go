@@ -28,6 +28,7 @@ type ActionItem struct {
 	Channel          *protocol.ChannelID
 	Count            int
 	InDeletedChannel bool
+	LacksOverrides   bool // a channel or category had allowed something to one of its removed members
 }
 
 // TokenBefore continues a list with the action.
@@ -40,27 +41,48 @@ func (a *LoggedAction) TokenBefore() string {
 // Token continues a list after the action.
 func (a *LoggedAction) Token() string { return a.Entry.token() }
 
-// isByActor is an SQL condition: the user $7 has made the entry e of the audit log.
+// isByActor returns an SQL condition: the entry e of the audit log is by the actor $7, which is a user, an entry of a deleted
+// account, or null for all deleted accounts.
 func isByActor(e string) string {
-	return `(` + e + `.actor_id = $7 OR $7 IS NULL AND ` + e + `.actor_id IS NULL AND ` + e + `.source = 'USER')`
+	return `(` + e + `.actor_id = $7 OR ` + e + `.actor_id IS NULL AND ` + e + `.source = 'USER' AND ($7 IS NULL OR ` + e + `.id = $7
+		OR ` + e + `.deleted_actor = (SELECT deleted_actor FROM audit_entry WHERE id = $7 AND community_id = $6)))`
 }
+
+// actionItemColumns are the fields of an ActionItem for the trash_item i.
+const actionItemColumns = `i.id, i.kind, i.name, i.channel_id AS channel, i.count,
+	EXISTS (SELECT FROM channel WHERE id = i.channel_id AND deleted_at IS NOT NULL) AS "inDeletedChannel",
+	i.kind IN ('KICK', 'BAN') AND EXISTS (SELECT FROM trash_row
+		WHERE item_id = i.id AND source = 'member' AND content @> '{"had_overrides": true}') AS "lacksOverrides"`
+
+// detachActor keeps the entries of a deleted account apart from those of others. deleted_actor doesn't lead back to the
+// account, because what it's derived from is deleted with it.
+var (
+	detachActor = keepingLinks("audit_entry.actor_id", `
+		UPDATE audit_entry SET actor_id = NULL, deleted_actor = (
+			SELECT md5(concat(id, extract(epoch FROM created_at), password_hash))::uuid FROM app_user WHERE id = $1)
+		WHERE id = ANY (ARRAY (SELECT id FROM audit_entry WHERE actor_id = $1 LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))`)
+	restoredActor = link{
+		source:  "audit_entry.actor_id",
+		keep:    query(keepTraces("audit_entry.actor_id", linkContent, `SELECT id FROM audit_entry WHERE actor_id = $1`)),
+		restore: restoreLinks("audit_entry.actor_id", "audit_entry", `actor_id = $1, deleted_actor = NULL`, `m.actor_id IS NULL`, ""),
+	}
+)
 
 var (
 	// selectLoggedActions includes the timeouts by the AutoMod rules that the actor has added or changed before.
 	selectLoggedActions = query(`
 		SELECT ` + auditColumns + `, e.undone, coalesce((SELECT username FROM app_user WHERE id = e.user_id), ''), (
 			SELECT json_agg(item ORDER BY channel NULLS FIRST) FROM (
-				SELECT i.id, i.kind, i.name, i.channel_id AS channel, i.count, c.deleted_at IS NOT NULL AS "inDeletedChannel"
-				FROM trash_item i LEFT JOIN channel c ON c.id = i.channel_id
-				WHERE i.act_id = e.id AND i.kept_until IS NOT NULL AND NOT i.restoring
-				UNION ALL SELECT c.id, 'CHANNEL', '', NULL, 1, false FROM channel c
-				WHERE e.kind = 'channel.delete' AND c.id = e.target_id AND isfinite(c.kept_until)
-					AND (SELECT id FROM app_user WHERE id = c.deleter_id) IS NOT DISTINCT FROM e.actor_id) AS item),
+				SELECT ` + actionItemColumns + ` FROM trash_item i WHERE i.act_id = e.id AND i.kept_until IS NOT NULL AND NOT i.restoring
+				UNION ALL SELECT c.id, 'CHANNEL', '', NULL, 1, false, false FROM channel c
+				WHERE e.kind = 'channel.delete' AND c.id = e.target_id AND isfinite(c.kept_until) AND NOT EXISTS (
+					SELECT FROM audit_entry later WHERE later.target_id = c.id AND later.target_name IS NOT NULL
+						AND later.kind = e.kind AND later.created_at > e.created_at)) AS item),
 			split_part(e.kind, '.', 1) IN ('channel', 'override', 'publication') AND ` + RowExists(`FROM channel c
 				WHERE c.community_id = $6 AND e.target_id IN (c.id, c.category_id) AND date_trunc('milliseconds', e.created_at) <
 					greatest(c.created_at, (SELECT sent_at FROM message WHERE channel_id = c.id ORDER BY seq DESC LIMIT 1))`) + `
 		FROM audit_entry e
-		WHERE e.community_id = $6 AND e.created_at >= $8 AND (` + isByActor("e") + `
+		WHERE e.community_id = $6 AND e.act_id IS NULL AND e.created_at >= $8 AND (` + isByActor("e") + `
 				OR e.kind = 'moderation.timeout' AND e.source = 'AUTOMOD' AND ` + RowExists(`FROM audit_entry rule
 					WHERE rule.community_id = $6 AND rule.kind IN ('automod.create', 'automod.update') AND rule.target_id = e.target_id
 						AND rule.created_at BETWEEN $8 AND e.created_at AND `+isByActor("rule")) + `)
@@ -95,17 +117,18 @@ var (
 			ORDER BY seq DESC LIMIT 1), 0) OFFSET 0) AS m
 		WHERE m.author_id IS NULL AND m.extra ->> 'webhookId' = e.target_id::text AND m.deleted_at IS NULL AND ` + threadVisible + `
 			AND (e.kind = 'webhook.create' OR m.sent_at >= date_trunc('milliseconds', e.created_at)) AND NOT EXISTS (SELECT FROM later
-				WHERE kind = 'webhook.renew' AND actor_id IS DISTINCT FROM e.actor_id AND created_at < m.sent_at)
+				WHERE kind = 'webhook.renew' AND created_at < m.sent_at
+					AND (actor_id, deleted_actor) IS DISTINCT FROM (e.actor_id, e.deleted_actor))
 		LIMIT $2`)
 
 	selectActorsAmong = query(`
 		SELECT id FROM unnest($2::text[]::uuid[]) AS u (id) WHERE ` + RowExists(`FROM audit_entry
-			WHERE actor_id = u.id AND created_at >= $3 AND community_id = $1 AND NOT undone`))
+			WHERE actor_id = u.id AND created_at >= $3 AND community_id = $1 AND act_id IS NULL AND NOT undone`))
 
 	markUndone = query(`UPDATE audit_entry SET undone = true WHERE id = $1`)
 )
 
-// LoggedActions lists what q.Actor has done since a time, the newest first. The zero ID stands for all deleted accounts.
+// LoggedActions lists what q.Actor has done since a time, the newest first. See protocol.UndoActions for deleted accounts.
 func (db *DB) LoggedActions(ctx context.Context, q AuditQuery, since time.Time) (actions []LoggedAction, err error) {
 	at, id, ok := parseAuditToken(q.Token)
 	if !ok {

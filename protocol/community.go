@@ -71,9 +71,9 @@ type UpdateCommunity struct {
 	ID          CommunityID   `path:"id" json:"id" rule:"pathUUID"`
 	Name        *string       `json:"name" rule:"optional,name,max=100,min=1,string"`
 	Description Patch[string] `json:"description" rule:"optional,max=500,string"`
-	Avatar      Patch[string] `json:"avatar" rule:"optional,string"` // a file ID; null removes the icon
-	Banner      Patch[string] `json:"banner" rule:"optional,string"` // a file ID; null removes the banner
-	Language    *string       `json:"language,omitempty" rule:"optional,language"`
+	Avatar      Patch[string] `json:"avatar" rule:"optional,string"`                       // a file ID; null removes the icon
+	Banner      Patch[string] `json:"banner" rule:"optional,string"`                       // a file ID; null removes the banner
+	Language    *string       `json:"language,omitempty" rule:"optional,language=orEmpty"` // an empty text removes it
 
 	DefaultNotificationLevel *string `json:"defaultNotificationLevel,omitempty" rule:"optional,enum=all;mentions"`
 

@@ -10,6 +10,7 @@ import "strings"
 //   - "name" removes invisible characters and extra spaces. It refuses a text that has only such characters.
 //   - "printable" refuses a text with control characters or invisible ones.
 //   - "language" demands a BCP 47 tag, such as "pt-BR". The server need not have texts in that language.
+//     "language=orEmpty" also accepts an empty text.
 //   - "username", "groupName" and "emojiName" demand the characters that such a name may have.
 //   - "numeric" accepts a number that is sent as text.
 //   - "pathUUID" refuses a malformed id in the path. "pathID" treats it as an id that does not exist.

@@ -8,8 +8,8 @@ type PreviewUndo struct {
 }
 
 // UndoActions undoes what a person or bot has done in a community since a time. It begins with the newest action, and uses the
-// caller's permissions. Each request does a part: repeat it while the reply has a token. A UUID of all zeros as ActorID stands for
-// all deleted accounts, which the audit log doesn't tell apart.
+// caller's permissions. Each request does a part: repeat it while the reply has a token. For a deleted account, ActorID is the ID of
+// one of its entries in the audit log. A UUID of all zeros stands for all deleted accounts.
 type UndoActions struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	ActorID           UserID      `path:"actorId" json:"actorId" rule:"pathUUID"`
@@ -36,7 +36,7 @@ type UndoState string
 // States of actions.
 const (
 	UndoPossible UndoState = "POSSIBLE"
-	UndoManual   UndoState = "MANUAL"  // it stays, such as a lifted ban
+	UndoManual   UndoState = "MANUAL"  // it stays, at least in part, such as a lifted ban
 	UndoFinal    UndoState = "FINAL"   // what it has deleted or overwritten is lost
 	UndoGone     UndoState = "GONE"    // it was undone, changed again by someone else, or has left the trash
 	UndoRefused  UndoState = "REFUSED" // the caller lacks a permission, or a limit is reached
@@ -60,7 +60,7 @@ type UndoPreview struct {
 	Appointed []UserID   `json:"appointed,omitempty"` // who got a role from them and has acted since; undo that separately
 }
 
-// UndoProgress is the reply to UndoActions.
+// UndoProgress is the reply to UndoActions. An action counts as failed if any part of it has.
 type UndoProgress struct {
 	Undone            int         `json:"undone"`
 	Failed            []UndoGroup `json:"failed"`
@@ -90,7 +90,7 @@ type GrantAppeal struct {
 
 // GrantedAppeal is the reply to GrantAppeal.
 type GrantedAppeal struct {
-	IsPartial bool `json:"isPartial"` // something stays in the trash, because the caller may not restore it
+	IsPartial bool `json:"isPartial"` // something hasn't come back: the caller may not restore it, or it's lost
 }
 
 // ReportGrant grants an appeal. Each step has its own entry in the audit log.

@@ -39,9 +39,8 @@ func (s *State) addMemberWith(t turn.Turn, req protocol.AddMember, invite string
 		s.expectSocketsOf(ctx, req.UserID)
 		return s.db.AddMember(ctx, t.Lease, added)
 	}, func(t turn.Turn, stored persistence.AddedMember) (turn.Outcome, error) {
-		added.Membership.Pending = stored.IsPending
 		returned := s.recordMember(req.UserID, added.Role, stored)
-		out, err := s.publishMember(t, req.UserID, &added.Membership)
+		out, err := s.publishMember(t, req.UserID, stored.Membership)
 		out.Events = append(out.Events, returned...)
 		out.Timers = append(out.Timers, s.recordNewcomer(stored.Newcomer, t.Now)...)
 		out.Messages = slices.Concat(out.Messages, s.requestNameScreening(req.UserID), s.announceJoin(req.UserID, t.Now))
@@ -54,7 +53,7 @@ func (s *State) recordMember(user protocol.UserID, role protocol.Role, stored pe
 	s.addRole(role) // does nothing if the role exists
 	s.roster.put(user, []protocol.RoleID{role.ID})
 	s.setInstanceOwner(user, stored.IsInstanceOwner)
-	s.recordPending(user, stored.IsPending)
+	s.recordPending(user, stored.Membership.Pending)
 	return s.holdingsReturned(stored.Returned)
 }
 
@@ -295,10 +294,10 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 }
 
 func (s *State) removeByModerator(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
-	act := s.logEntry(t, user, protocol.LogKick, nil /* reason */)
+	act := s.newAct(t, user, protocol.LogKick, nil /* reason */)
 	act.ErrIfOwner = errKickRank
 	return s.removeBySanction(act, nil /* until */, nil /* reply */, func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.RemoveMember(ctx, t.Lease, act)
+		return s.db.KickMember(ctx, t.Lease, act)
 	})
 }
 

@@ -101,7 +101,8 @@ func (s *State) placeRestored(c *protocol.Channel) (moved []protocol.Channel) {
 	slices.SortStableFunc(channels, func(a, b protocol.Channel) int { return a.Position - b.Position })
 	numbered := numberChannels(s.categories, channels)
 	slices.SortFunc(channels, listOrder)
-	if slices.EqualFunc(channels, numbered, func(a, b protocol.Channel) bool { return a.ID == b.ID }) {
+	isTaken := slices.ContainsFunc(s.channels, func(o protocol.Channel) bool { return o.Type == c.Type && o.Position == c.Position })
+	if !isTaken && slices.EqualFunc(channels, numbered, func(a, b protocol.Channel) bool { return a.ID == b.ID }) {
 		return nil // the gaps stay for other channels in the trash
 	}
 	*c, _ = find(numbered, func(o protocol.Channel) bool { return o.ID == c.ID })

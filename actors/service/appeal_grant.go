@@ -1,6 +1,9 @@
 package service
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/rookery-chat/rookery/actors/rules/undo"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -8,75 +11,61 @@ import (
 
 func init() { afterActor(protocol.ReportGrant, (*Service).grantAppeal) }
 
-// mayLift also covers a sanction that has expired, for which no operation runs.
-func mayLift(g *protocol.TrashGrant, kind string) bool {
-	switch kind {
+// lifting returns the request that ends a sanction, if the trash can't. isAllowed also covers a sanction that has expired.
+func lifting(s persistence.AppealedSanction, g *protocol.TrashGrant) (r undo.Request, isAllowed bool) {
+	switch s.Kind {
 	case protocol.StaffBan:
-		return g.Includes(protocol.TrashedBan, protocol.ChannelID{})
+		return undo.Request{Op: &protocol.ModerationUnban.Operation}, g.Includes(protocol.TrashedBan)
 	case protocol.StaffKick:
-		return g.Includes(protocol.TrashedKick, protocol.ChannelID{})
+		return r, g.Includes(protocol.TrashedKick)
+	case protocol.StaffTimeout:
+		r.Op = &protocol.ModerationRemoveTimeout.Operation
+	case protocol.StaffWarning:
+		if len(s.Acts) > 0 {
+			r = undo.WithdrawWarning(s.Acts[0])
+		}
 	}
-	return kind == protocol.StaffRemoval || g.MayTimeOut
+	return r, s.Kind == protocol.StaffRemoval || g.MayTimeOut
 }
 
-// grantAppeal leaves further checks to the operations that it calls. After an error, the appeal is still open.
+// grantAppeal undoes the acts of a sanction for one user, as one action. After an error, the appeal is still open.
 func (s *Service) grantAppeal(c command[protocol.GrantAppeal], g *protocol.TrashGrant) (granted protocol.GrantedAppeal, err error) {
 	queue := persistence.ReportQueue{Viewer: c.Caller.UserID, Community: c.Req.CommunityID}
 	sanction, err := s.cfg.DB.AppealedSanction(c, queue, c.Req.ReportID)
 	if err != nil {
 		return granted, err
 	}
-	if !mayLift(g, sanction.Kind) {
+	lift, isAllowed := lifting(sanction, g)
+	if !isAllowed {
 		return granted, protocol.ErrForbidden
 	}
-	items, err := s.cfg.DB.ItemsOfSanction(c, sanction)
+	a, err := s.cfg.DB.ActionOfSanction(c, sanction)
 	if err != nil {
 		return granted, err
 	}
-	do := func(op *protocol.Operation, fields map[string]any) error {
-		_, err := s.doRequest(c, c.Caller, undo.Request{Op: op, Fields: fields}, queue.Community,
-			protocol.AuditEntry{UserID: &sanction.User})
-		return err
-	}
-	restore := func(hasMembers bool) error {
-		for _, item := range items {
-			if item.HasMembers != hasMembers {
-				continue
-			}
-			if err := do(&protocol.TrashRestore.Operation, map[string]any{"itemId": item.ID}); err != nil {
-				if granted.IsPartial = true; refusalIn(err) == nil || sanction.Kind == protocol.StaffRemoval {
-					return err
-				}
-			}
+	u := &undoing{Service: s, grant: g, query: persistence.AuditQuery{Community: queue.Community, Reader: c.Caller}}
+	if sanction.IsInForce && lift.Op != nil { // first, so that nothing comes back if it's refused
+		if _, err := u.do(c, lift, a); err != nil {
+			return granted, err
 		}
-		return nil
 	}
-	if err := restore(true); err != nil {
+	if err := u.stopCleanups(c, sanction.Acts); err != nil {
 		return granted, err
 	}
-	if sanction, err = s.cfg.DB.AppealedSanction(c, queue, c.Req.ReportID); err != nil { // restoring may have lifted it
-		return granted, err
-	}
-	switch {
-	case !sanction.IsInForce:
-	case sanction.Kind == protocol.StaffBan:
-		err = do(&protocol.ModerationUnban.Operation, nil)
-	case sanction.Kind == protocol.StaffTimeout:
-		err = do(&protocol.ModerationRemoveTimeout.Operation, nil)
-	case sanction.Kind == protocol.StaffWarning && len(sanction.Acts) > 0:
-		err = do(&protocol.ModerationWithdrawWarning.Operation, map[string]any{"warningId": sanction.Acts[0]})
-	case sanction.Kind == protocol.StaffRemoval && len(items) == 0:
-		err = protocol.ErrNotInTrash
-	}
+	state, err := u.undo(c, a)
 	if err != nil {
 		return granted, err
 	}
-	if err := restore(false); err != nil {
-		return granted, err
+	if sanction.IsInForce && sanction.Kind == protocol.StaffRemoval && state != protocol.UndoPossible { // it has nothing else to grant
+		return granted, cmp.Or(u.refusal, error(protocol.ErrNotInTrash))
 	}
+	hasLeftTrash := sanction.IsInForce && (sanction.Kind == protocol.StaffBan || sanction.Kind == protocol.StaffKick) &&
+		!slices.ContainsFunc(a.Items, func(i persistence.ActionItem) bool { return i.Channel == nil })
+	granted.IsPartial = u.refusal != nil || len(u.groups) > 0 || hasLeftTrash
 	if err := s.cfg.DB.LiftSanction(c, sanction); err != nil {
 		return granted, err
 	}
-	return granted, do(&protocol.ReportClose.Operation,
-		map[string]any{"reportIds": []protocol.AnyID{c.Req.ReportID}, "status": protocol.ReportResolved, "reply": c.Req.Reply})
+	fields := map[string]any{"reportIds": []protocol.AnyID{c.Req.ReportID}, "status": protocol.ReportResolved, "reply": c.Req.Reply}
+	_, err = u.do(c, undo.Request{Op: &protocol.ReportClose.Operation, Fields: fields}, a)
+	return granted, err
 }

@@ -35,11 +35,14 @@ const (
 	undoStepTime     = 2 * time.Second // after which a request reports its progress
 )
 
+// unfinished is the state of an action that the next request continues.
+const unfinished protocol.UndoState = "UNFINISHED"
+
 var errUndoSince = protocol.Invalid([]protocol.FieldError{
 	{Field: "since", Rule: "isDateString", Message: "since must be a time such as 2030-01-31T18:00:00Z"},
 })
 
-// undoing has what a preview and a step of undoing share.
+// undoing has what a preview, a step of undoing and the granting of an appeal share.
 type undoing struct {
 	*Service
 	query    persistence.AuditQuery
@@ -48,6 +51,7 @@ type undoing struct {
 	hasTrash bool
 	links    []protocol.AnyID // that work again
 	groups   []protocol.UndoGroup
+	refusal  error // the latest one
 }
 
 func (s *Service) newUndoing(ctx context.Context, caller protocol.Caller,
@@ -68,11 +72,23 @@ func (s *Service) newUndoing(ctx context.Context, caller protocol.Caller,
 func (u *undoing) count(a *persistence.LoggedAction, state protocol.UndoState) {
 	i := slices.IndexFunc(u.groups, func(g protocol.UndoGroup) bool { return g.Kind == a.Entry.Kind && g.State == state })
 	if i < 0 {
-		i, u.groups = len(u.groups), append(u.groups, protocol.UndoGroup{Kind: a.Entry.Kind, State: state, Names: []string{}})
+		i = len(u.groups)
+		u.groups = append(u.groups, protocol.UndoGroup{Kind: a.Entry.Kind, State: state, Names: []string{}})
 	}
-	g, name := &u.groups[i], cmp.Or(protocol.ValueOr(a.Entry.TargetName, ""), a.Username)
-	if g.Count++; !a.Entry.Hidden && name != "" && len(g.Names) < maxUndoNames && !slices.Contains(g.Names, name) {
+	g := &u.groups[i]
+	g.Count++
+	name := cmp.Or(protocol.ValueOr(a.Entry.TargetName, ""), a.Username)
+	if !a.Entry.Hidden && name != "" && len(g.Names) < maxUndoNames && !slices.Contains(g.Names, name) {
 		g.Names = append(g.Names, name)
+	}
+}
+
+// countLostOverrides lists what channels had allowed a removed member personally, which the trash doesn't keep.
+func (u *undoing) countLostOverrides(a *persistence.LoggedAction) {
+	if slices.ContainsFunc(a.Items, func(i persistence.ActionItem) bool { return i.LacksOverrides }) {
+		lost := *a
+		lost.Entry.Kind = protocol.OverrideChange.Name
+		u.count(&lost, protocol.UndoFinal)
 	}
 }
 
@@ -102,20 +118,31 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 		return progress, err
 	}
 	actions, err := s.cfg.DB.LoggedActions(c, u.query, u.since)
+	if err != nil {
+		return progress, err
+	}
+	acts := make([]protocol.AnyID, len(actions))
+	for i := range actions {
+		acts[i] = actions[i].Entry.ID
+	}
+	if err := u.stopCleanups(c, acts); err != nil {
+		return progress, err
+	}
 	began := time.Now()
 	for i := range actions {
 		a := &actions[i]
 		if !a.IsUndone && (len(a.Items) > 0 || u.inverseOf(a) != nil) {
-			if hasMore, err := u.removePosts(c, a); err != nil || hasMore {
-				progress.Failed, progress.ContinuationToken = u.groups, new(a.TokenBefore())
+			state, err := u.undo(c, a)
+			if err != nil {
 				return progress, err
 			}
-			switch state, err := u.undo(c, a); {
-			case err != nil:
-				return progress, err
-			case state == protocol.UndoPossible:
+			if state == unfinished {
+				progress.ContinuationToken = new(a.TokenBefore())
+				break
+			}
+			if state == protocol.UndoPossible {
 				progress.Undone++
-			default:
+			} else {
 				u.count(a, state)
 			}
 		}
@@ -125,50 +152,84 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 		}
 	}
 	progress.Failed = u.groups
-	return progress, err
+	return progress, nil
 }
 
-// undo returns UndoPossible if anything has come back. It ignores the grant, which earlier steps may have outdated.
+// stopCleanups also reaches those that have found nothing yet, which would take what earlier acts give back.
+func (u *undoing) stopCleanups(ctx context.Context, acts []protocol.AnyID) error {
+	if !u.grant.Includes(protocol.TrashedMessages) {
+		return nil
+	}
+	return u.cfg.DB.StopCleanups(ctx, acts, u.query.Reader.UserID)
+}
+
+// undo returns UndoPossible only if all of an action is undone. It leaves the permission checks to the operations that it calls,
+// because earlier steps may have outdated the grant.
 func (u *undoing) undo(ctx context.Context, a *persistence.LoggedAction) (protocol.UndoState, error) {
 	// Otherwise, undoing the kick of an accomplice would return what they were given before it.
 	ids, users := undo.Granted(a.Entry.AuditEntry)
 	ids = slices.DeleteFunc(ids, func(id string) bool { return slices.Contains(u.grant.Protected, id) })
-	if len(ids) > 0 && u.grant.Includes(protocol.TrashedHolders, protocol.ChannelID{}) {
+	if len(ids) > 0 && u.grant.Includes(protocol.TrashedHolders) {
 		if err := u.cfg.DB.CancelWaiting(ctx, u.query.Community, ids, users); err != nil {
 			return "", err
 		}
 	}
-	requests, err := u.requestsFor(ctx, a)
+	ofPosts, err := u.removePosts(ctx, a)
+	if err != nil || ofPosts == unfinished {
+		return ofPosts, err
+	}
+	ofItems, err := u.run(ctx, a, u.restoring(a.Items))
 	if err != nil {
 		return "", err
 	}
-	state, succeeded := protocol.UndoGone, 0
+	u.countLostOverrides(a)
+	ofChanges, err := u.revert(ctx, a)
+	state := worst(ofPosts, ofItems, ofChanges)
+	if err == nil && state == protocol.UndoPossible && len(a.Items) == 0 { // otherwise the trash knows what is left to restore
+		err = u.cfg.DB.MarkUndone(ctx, a.Entry.ID)
+	}
+	return state, err
+}
+
+// worst returns the state of an action from those of its parts.
+func worst(parts ...protocol.UndoState) protocol.UndoState {
+	for _, state := range []protocol.UndoState{protocol.UndoRefused, protocol.UndoFinal, protocol.UndoManual, protocol.UndoPossible} {
+		if slices.Contains(parts, state) {
+			return state
+		}
+	}
+	return protocol.UndoGone
+}
+
+// run sends all requests, even after a refusal. It returns an error only if trying again could help.
+func (u *undoing) run(ctx context.Context, a *persistence.LoggedAction, requests []undo.Request) (protocol.UndoState, error) {
+	states := make([]protocol.UndoState, len(requests))
 	for i, r := range requests {
 		_, err := u.do(ctx, r, a)
 		switch refusal := refusalIn(err); {
 		case err == nil:
-			succeeded++
+			states[i] = protocol.UndoPossible
+			continue
 		case refusal == nil:
 			return "", err
 		case errors.Is(err, protocol.ErrFileNotFound):
-			u.count(a, protocol.UndoFinal)
-		case refusal.Code != protocol.CodeNotFound || a.Entry.Hidden:
-			state = protocol.UndoRefused
-		case i == 0 && len(a.Items) > 0: // such as the ban itself; further items would reveal messages in hidden channels
-			state = protocol.UndoRefused
+			states[i] = protocol.UndoFinal
+		case a.Entry.Hidden, errors.Is(err, protocol.ErrNotInTrash): // "not found" stands for a missing permission
+			states[i] = protocol.UndoRefused
+		case refusal.Code == protocol.CodeNotFound && r.Op.Method == http.MethodDelete: // someone else was faster
+			states[i] = protocol.UndoGone
+		case refusal.Code == protocol.CodeNotFound, refusal.Reason == protocol.ReasonMemberNotFound: // it has nothing to return to
+			states[i] = protocol.UndoManual
+		default:
+			states[i] = protocol.UndoRefused
 		}
+		u.refusal = err
 	}
-	switch {
-	case succeeded == 0 || state == protocol.UndoRefused:
-		return state, nil
-	case len(a.Items) > 0: // the trash knows what is left for others to restore
-		return protocol.UndoPossible, nil
-	}
-	return protocol.UndoPossible, u.cfg.DB.MarkUndone(ctx, a.Entry.ID)
+	return worst(states...), nil
 }
 
-func (u *undoing) requestsFor(ctx context.Context, a *persistence.LoggedAction) (requests []undo.Request, err error) {
-	for _, item := range a.Items {
+func (u *undoing) restoring(items []persistence.ActionItem) (requests []undo.Request) {
+	for _, item := range items {
 		r := undo.Request{Op: &protocol.TrashRestore.Operation, Fields: map[string]any{"itemId": item.ID}}
 		r.Fields["keepLink"] = slices.Contains(u.links, item.ID)
 		if item.Kind == protocol.TrashedChannel {
@@ -176,18 +237,29 @@ func (u *undoing) requestsFor(ctx context.Context, a *persistence.LoggedAction) 
 		}
 		requests = append(requests, r)
 	}
-	if len(requests) > 0 && a.Entry.Kind != protocol.ModerationTimeout.Name { // its items are only those of its cleanup
-		return requests, nil
-	}
+	return requests
+}
+
+// revert undoes what the trash doesn't have, and then checks the result.
+func (u *undoing) revert(ctx context.Context, a *persistence.LoggedAction) (protocol.UndoState, error) {
 	inverse := u.inverseOf(a)
 	if inverse == nil {
-		return requests, nil
+		return protocol.UndoGone, nil
 	}
-	present, exists, err := u.present(ctx, a, inverse.Subjects(a.Entry.Kind))
-	if exists {
-		requests = append(requests, inverse.Requests(a.Entry.AuditEntry, present)...)
+	subjects := inverse.Subjects(a.Entry.Kind)
+	present, exists, err := u.present(ctx, a, subjects)
+	if !exists {
+		return protocol.UndoGone, err
 	}
-	return requests, err
+	state, err := u.run(ctx, a, inverse.Requests(a.Entry.AuditEntry, present))
+	if err != nil {
+		return "", err
+	}
+	present, exists, err = u.present(ctx, a, subjects)
+	if exists && undo.Remains(a.Entry.AuditEntry, present) {
+		state = worst(state, protocol.UndoManual)
+	}
+	return state, err
 }
 
 // present reads what an action has changed, as it is now.
@@ -220,39 +292,37 @@ func (u *undoing) present(ctx context.Context, a *persistence.LoggedAction,
 	return p, err == nil, err
 }
 
-// removePosts reports whether it must be repeated.
-func (u *undoing) removePosts(ctx context.Context, a *persistence.LoggedAction) (hasMore bool, err error) {
+// removePosts moves a batch of what a webhook has posted to the trash.
+func (u *undoing) removePosts(ctx context.Context, a *persistence.LoggedAction) (protocol.UndoState, error) {
 	posts, err := u.postsOf(ctx, a)
+	if err != nil {
+		return "", err
+	}
 	byChannel := map[protocol.ChannelID][]protocol.MessageID{}
 	for _, m := range posts {
 		byChannel[m.Channel] = append(byChannel[m.Channel], m.ID)
 	}
+	var requests []undo.Request
 	for channel, ids := range byChannel {
 		for part := range slices.Chunk(ids, maxRemovedAtOnce) {
-			r := undo.Request{Op: &protocol.MessageDeleteMany.Operation, Fields: map[string]any{"channelId": channel, "messageIds": part}}
-			if _, err := u.do(ctx, r, a); refusalIn(err) != nil {
-				u.count(a, protocol.UndoRefused)
-				return false, nil
-			} else if err != nil {
-				return false, err
-			}
+			fields := map[string]any{"channelId": channel, "messageIds": part}
+			requests = append(requests, undo.Request{Op: &protocol.MessageDeleteMany.Operation, Fields: fields})
 		}
 	}
-	return len(posts) == maxUndoPosts, err
+	state, err := u.run(ctx, a, requests)
+	if state == protocol.UndoPossible && len(posts) == maxUndoPosts {
+		state = unfinished
+	}
+	return state, err
 }
 
 func (u *undoing) do(ctx context.Context, r undo.Request, a *persistence.LoggedAction) (any, error) {
-	ctx = context.WithValue(ctx, affectedUserKey{}, protocol.ValueOr(a.Entry.UserID, protocol.UserID{}))
-	return u.doRequest(ctx, u.query.Reader, r, u.query.Community, a.Entry.AuditEntry)
-}
-
-func (s *Service) doRequest(ctx context.Context, caller protocol.Caller, r undo.Request, community protocol.CommunityID,
-	e protocol.AuditEntry) (any, error) {
-	in, err := r.Input(community, e)
+	in, err := r.Input(u.query.Community, a.Entry.AuditEntry)
 	if err != nil {
 		return nil, err
 	}
-	return s.dispatcher.Do(ctx, r.Op, caller, in)
+	ctx = context.WithValue(ctx, affectedUserKey{}, protocol.ValueOr(a.Entry.UserID, protocol.UserID{}))
+	return u.dispatcher.Do(ctx, r.Op, u.query.Reader, in)
 }
 
 // refusalIn returns err unless it's nil, or trying again could help.

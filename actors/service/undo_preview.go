@@ -15,7 +15,8 @@ func (s *Service) previewUndo(c command[protocol.PreviewUndo], g *protocol.Trash
 	if err != nil {
 		return preview, err
 	}
-	appointed, began := map[string]bool{}, time.Now()
+	appointed := map[string]bool{}
+	began := time.Now()
 	for range maxPreviewPages {
 		actions, err := s.cfg.DB.LoggedActions(c, u.query, u.since)
 		if err != nil {
@@ -58,9 +59,10 @@ func (u *undoing) preview(a *persistence.LoggedAction, p *protocol.UndoPreview) 
 		u.count(a, protocol.UndoGone)
 	case len(items) > 0:
 		u.count(a, protocol.UndoPossible)
-		if items[0].ID != a.Items[0].ID {
+		if len(items) < len(a.Items) {
 			u.count(a, protocol.UndoRefused)
 		}
+		u.countLostOverrides(a)
 	case a.Entry.Hidden || len(a.Items) > 0:
 		u.count(a, protocol.UndoRefused)
 	case isRemoval && u.hasTrash:
@@ -89,12 +91,8 @@ func (u *undoing) preview(a *persistence.LoggedAction, p *protocol.UndoPreview) 
 	}
 }
 
-// restorableItems assumes that deleted channels come back first.
 func (u *undoing) restorableItems(a *persistence.LoggedAction) []persistence.ActionItem {
 	return slices.DeleteFunc(slices.Clone(a.Items), func(i persistence.ActionItem) bool {
-		if i.InDeletedChannel {
-			return !u.grant.Includes(protocol.TrashedChannel, protocol.ChannelID{})
-		}
-		return !u.grant.Includes(i.Kind, protocol.ValueOr(i.Channel, protocol.ChannelID{}))
+		return !u.grant.IncludesItem(i.Kind, protocol.ValueOr(i.Channel, protocol.ChannelID{}), i.InDeletedChannel)
 	})
 }

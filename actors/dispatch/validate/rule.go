@@ -200,7 +200,9 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	case "timeZone":
 		return rule{name: "isTimeZone", message: field + " must be a valid IANA time-zone", passes: isTimeZone}
 	case "language":
-		return rule{name: "isLocale", message: field + " must be a BCP 47 language tag, such as pt-BR", passes: isLanguageTag}
+		return rule{name: "isLocale", message: field + " must be a BCP 47 language tag, such as pt-BR", passes: func(v jsonValue) bool {
+			return isLanguageTag(v) || arg == "orEmpty" && v.Raw == `""`
+		}}
 	case "isoDate":
 		return rule{name: "isDateString", message: field + " must be a valid ISO 8601 date string", passes: isISODate}
 	case "pattern":

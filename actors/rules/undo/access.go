@@ -29,7 +29,8 @@ func oldBot(e protocol.AuditEntry, p Present) []Request {
 	}
 	p.Fields = map[string]any{"roles": []any{p.MemberRole}}
 	add := Request{&protocol.BotAdd.Operation, map[string]any{"actions": decodeList(change(e, "permissions").Before)}}
-	return append([]Request{add}, oldRoles(e, p)...)
+	isDeleted := func(r Request) bool { return !slices.Contains(p.Roles, textOf(r.Fields["roleId"])) } // such as the bot's own
+	return append([]Request{add}, slices.DeleteFunc(oldRoles(e, p), isDeleted)...)
 }
 
 func unassignMany(e protocol.AuditEntry, _ Present) []Request {

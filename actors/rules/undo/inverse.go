@@ -48,11 +48,12 @@ var inverses = map[string]Inverse{
 	"channel.moveDown":   oldValues(&protocol.ChannelMove.Operation),
 	"channel.moveUp":     oldValues(&protocol.ChannelMove.Operation),
 	"publication.delete": oldValues(&protocol.PublicationSet.Operation),
+	"thread.update":      both(oldValues(&protocol.ThreadUpdate.Operation), Inverse{Requests: removeFirstName}),
 	"guard.choose": oldValues(&protocol.GuardChoose.Operation, &protocol.ApplicationConfigure.Operation,
 		&protocol.RaidUpdateSettings.Operation),
 
 	"bot.remove":                   {Requests: oldBot},
-	"moderation.warn":              {Requests: withdrawWarning},
+	"moderation.warn":              {Requests: oldWarnings},
 	"publication.set":              {Requests: oldPublication},
 	"role.assign":                  {Requests: oldRoles},
 	"role.assignMany":              {Requests: unassignMany},
@@ -123,8 +124,19 @@ func both(first, second Inverse) Inverse {
 	}}
 }
 
-func withdrawWarning(e protocol.AuditEntry, _ Present) []Request {
-	return []Request{{&protocol.ModerationWithdrawWarning.Operation, map[string]any{"warningId": e.ID}}}
+// WithdrawWarning takes the ID of the warning's entry.
+func WithdrawWarning(id protocol.AnyID) Request {
+	return Request{&protocol.ModerationWithdrawWarning.Operation, map[string]any{"warningId": id}}
+}
+
+func oldWarnings(e protocol.AuditEntry, _ Present) []Request { return []Request{WithdrawWarning(e.ID)} }
+
+// removeFirstName is needed because an update can't make a thread nameless.
+func removeFirstName(e protocol.AuditEntry, p Present) []Request {
+	if !isUnset(decode(change(e, "threadName").Before)) {
+		return nil
+	}
+	return ending(&protocol.ThreadRemoveName.Operation, "threadName").Requests(e, p)
 }
 
 func oldPublication(e protocol.AuditEntry, p Present) []Request {

@@ -106,9 +106,19 @@ func rewind(e protocol.AuditEntry, p Present) rewound {
 		case !p.stillHas(c):
 			continue
 		}
-		r.old[c.Field], r.changed = old, append(r.changed, c.Field)
+		r.old[c.Field] = old
+		r.changed = append(r.changed, c.Field)
 	}
 	return r
+}
+
+// Remains reports whether a field still has what an entry has changed it to.
+func Remains(e protocol.AuditEntry, p Present) bool {
+	return slices.ContainsFunc(rewind(e, p).changed, func(field string) bool {
+		_, isOfSubject := p.Fields[field] // the entry can also have values of the request
+		// A bot's own role returns with a new ID. If another role can't be given, its request fails.
+		return isOfSubject && field != "roles"
+	})
 }
 
 // keyOf identifies an item of a list, also after an edit.

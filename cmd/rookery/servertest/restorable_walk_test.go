@@ -30,7 +30,7 @@ var unrestored = []string{
 	// Derived, and incomplete in a scene
 	"app_user.name_parts", "app_user.folded_name", "message.search_text", "message.last_reply_at", "thread_listing",
 	// Given or added again
-	"membership.id", "membership.joined_at", "role_assignment.id", "role_assignment.assigned_at", "permission_override.id",
+	"membership.id", "role_assignment.id", "role_assignment.assigned_at", "permission_override.id",
 	"channel_membership.id", "channel_membership.joined_at", "channel_membership.added_by", "alias_group_member.id",
 	"message.pinned_at", "message.pinned_by", "membership.unasked", "instance_invite_default_community.id",
 	// A lifted ban stays as an inactive row, and its roles wait in an item
@@ -49,20 +49,21 @@ var destructiveRequests = map[string]string{
 	"channel.update":     `{"id":"$private","name":"x","topic":"y","isPrivate":false,"slowmodeSeconds":5,"slowmodeInThreads":true}`,
 	"role.update": `{"communityId":"$community","roleId":"$given","name":"x","actions":["CREATE_MESSAGE"],"color":"#ff0000","hoist":true,
 		"mentionable":true}`,
-	"channel.move":   `{"id":"$general","categoryId":"$lastCategory","syncPermissions":true}`,
-	"thread.update":  `{"parentMessageId":"$post","name":"Tides","locked":true,"solved":true,"tagIds":[]}`,
-	"webhook.update": `{"channelId":"$general","webhookId":"$webhook","name":"CD","mentionsEveryone":true,"newChannelId":"$second"}`,
+	"community.update": `{"id":"$community","name":"c-$new","language":"fr","description":"Closed","messageRetentionDays":30}`,
+	"channel.move":     `{"id":"$general","categoryId":"$lastCategory","syncPermissions":true}`,
+	"thread.update":    `{"parentMessageId":"$post","name":"Tides","locked":true,"solved":true,"tagIds":[]}`,
+	"webhook.update":   `{"channelId":"$general","webhookId":"$webhook","name":"CD","mentionsEveryone":true,"newChannelId":"$second"}`,
 	"scheduledEvent.update": `{"communityId":"$community","eventId":"$event","name":"Quiz","description":"Off","status":"canceled",
 		"schedule":{"timeZone":"Asia/Tokyo","start":"2091-01-01T10:00","end":"2091-01-01T11:00"}}`,
 	"automod.update": `{"communityId":"$community","ruleId":"$autoModRule",
 		"rule":{"name":"Off","kind":"MENTIONS","limit":50,"alert":true}}`,
 }
 
-var ofEvents = []string{"scheduled_event.sequence", "scheduled_event.updated_at", "scheduled_event.rescheduled_at", "event_reminder"}
+var ofEvents = []string{"scheduled_event.sequence", "scheduled_event.updated_at", "event_reminder"}
 
 // setAnew has what else differs after undoing an operation.
 var setAnew = map[string][]string{
-	"bot.remove":                   {"role.id", "role.position", "role.created_at", "role_assignment.role_id"},
+	"bot.remove":                   {"role.id", "role.position", "role.created_at", "role_assignment.role_id", "membership.joined_at"},
 	"communityInvite.delete":       {"instance_invite.code"},
 	"communityInvite.revoke":       {"instance_invite.code"},
 	"webhook.delete":               {"webhook.token_hash"},
@@ -171,8 +172,6 @@ func checkRestores(it *interactionTest, r row) {
 		it.id("serverReport"), it.id("reacted"), it.id("target"))
 	it.stage.exec(t, `UPDATE member_note SET author_id = $2 WHERE id = $1`, it.id("note"), it.id("witness"))
 	switch name {
-	case "member.remove", "moderation.kick", "moderation.ban", "raid.kick", "raid.ban": // mention groups don't wait for the return
-		it.must("founder", "alias.removeMember", `{"groupId":"$alias","userId":"$target"}`)
 	case "message.unpin": // bots get a notice of each pin
 		it.stage.exec(t, `DELETE FROM app_user WHERE bot AND id IN (SELECT user_id FROM membership WHERE community_id = $1)`,
 			it.id("community"))

@@ -35,11 +35,16 @@ func (it *interactionTest) isShown(message string) bool {
 
 func checkRejoins(it *interactionTest) {
 	refused := func() { it.mustFail("target", "member.rejoin", inCommunity, protocol.ErrForbidden.Reason) }
+	it.must("founder", "joining.update", `{"communityId":"$community","rules":"Be kind"}`)
+	joinedAt := it.must("founder", "moderation.member", ofTarget+`}`).Get("joinedAt").Time()
 	it.must("me", "moderation.ban", ofTarget+`}`)
 	refused()
 	it.expectUndone("founder", 1, "")
 	it.expect(it.noticeOf("ban"), "mayRejoin", "true")
-	it.must("target", "member.rejoin", inCommunity)
+	if got := it.must("target", "member.rejoin", inCommunity).Get("joinedAt").Time(); joinedAt.IsZero() || !got.Equal(joinedAt) {
+		it.t.Errorf("the join date went from %s to %s", joinedAt, got)
+	}
+	it.sendInGeneral("target", "without accepting the rules again")
 	if !it.holds("target", "given") {
 		it.t.Error("the role hasn't come back")
 	}
@@ -94,6 +99,45 @@ func checkGrantsOneOfMany(it *interactionTest) {
 	if it.must("witness", "member.rejoin", inCommunity); !it.isShown("spam") {
 		it.t.Error("the rest of the act can't be undone")
 	}
+}
+
+func checkGrantsExtendedTimeout(it *interactionTest) {
+	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":600,"deleteMessageSeconds":604800}`)
+	await(it.t, "the cleanup", func() bool { return !it.isShown("message") })
+	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":6000}`)
+	it.appeal("timeout")
+	it.expect(it.must("founder", "report.grant", ofAppeal), "isPartial", "false")
+	it.awaitRestores()
+	it.sendInGeneral("target", "thanks")
+	if !it.isShown("message") {
+		it.t.Error("the message has stayed in the trash")
+	}
+}
+
+func checkGrantsAutoModTimeout(it *interactionTest) {
+	const text = "Does anyone know when the regatta starts?"
+	it.must("me", "automod.create", `{"communityId":"$community",
+		"rule":{"name":"Flood","kind":"REPEATS","enabled":true,"limit":1,"block":true,"removeCopies":true,"timeoutSeconds":600}}`)
+	it.vars["copy"] = it.sendInGeneral("target", text)
+	await(it.t, "the message", func() bool { return it.isShown("copy") })
+	again := `{"channelId":"$second","attachments":[],"spans":[{"type":"PLAINTEXT","text":"` + text + `"}]}`
+	it.try("target", "message.send", again)
+	await(it.t, "the sanction", func() bool { return !it.isShown("copy") && it.noticeOf("timeout").Exists() })
+	it.appeal("timeout")
+	it.expect(it.must("founder", "report.grant", ofAppeal), "isPartial", "false")
+	it.awaitRestores()
+	it.must("target", "message.send", again)
+	if !it.isShown("copy") {
+		it.t.Error("the message has stayed in the trash")
+	}
+}
+
+func checkGrantReportsExpiredItems(it *interactionTest) {
+	it.must("me", "moderation.ban", ofTarget+`}`)
+	it.stage.exec(it.t, `UPDATE trash_item SET kept_until = NULL WHERE community_id = $1`, it.id("community"))
+	it.appeal("ban")
+	it.expect(it.must("founder", "report.grant", ofAppeal), "isPartial", "true")
+	it.must("target", "member.rejoin", inCommunity)
 }
 
 func checkWithdrawsWarning(it *interactionTest) {

@@ -75,6 +75,10 @@ func TestUndo(t *testing.T) {
 		"who decides": checkOthersDecide, "own messages": checkRestoresNoOwnMessages, "the status": checkClosingChoosesStatus,
 		"a declined application": checkApprovesAfterAll, "the audience of a private channel": checkUndoReturnsAudience,
 		"an allow from before it was private": checkUndoOpensNoPrivateChannel,
+		"messages in a hidden channel":        checkUndoReportsHiddenMessages, "first values": checkUndoRemovesFirstValues,
+		"personal overrides": checkUndoListsLostOverrides, "an extended timeout": checkGrantsExtendedTimeout,
+		"a timeout by AutoMod": checkGrantsAutoModTimeout, "an appeal after the trash": checkGrantReportsExpiredItems,
+		"a repeated ban": checkUndoesRepeatedBan, "bans after a deleted channel": checkUndoReachesDeletedChannel,
 	} {
 		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
 	}
@@ -150,7 +154,7 @@ func checkUndoDisarmsAccomplice(it *interactionTest) {
 	it.must("me", "role.assign", target+`,"roleId":"$moderatorRole"}`)
 	it.must("me", "role.unassign", target+`,"roleId":"$given"}`)
 	it.must("me", "moderation.kick", target+"}")
-	it.undoAll("founder")
+	it.expectUndone("founder", 1, "role.unassign=MANUAL role.assign=GONE")
 	it.must("founder", "member.add", target+"}")
 	if it.holds("target", "moderatorRole") {
 		it.t.Error("the role that was given before the kick is back")
@@ -250,14 +254,82 @@ func checkUndoKeepsUsedChannelsHidden(it *interactionTest) {
 }
 
 func checkUndoesDeletedRogue(it *interactionTest) {
+	it.must("founder", "role.assign", `{"communityId":"$community","userId":"$witness","roleId":"$adminRole"}`)
 	it.must("me", "message.remove", `{"messageId":"$message"}`)
 	it.must("me", "channel.delete", `{"id":"$general"}`)
-	it.must("founder", "channel.delete", `{"id":"$second"}`)
-	it.deleteAccounts("owner", "me")
-	it.vars["actor"] = protocol.UserID{}.String()
+	it.must("witness", "channel.delete", `{"id":"$second"}`)
+	entry := it.must("founder", "audit.list", `{"communityId":"$community","actorId":"$me"}`).Get("entries.0.id").Str
+	it.deleteAccounts("owner", "me", "witness")
+	it.vars["actor"] = entry
 	it.expectUndone("founder", 2, "")
 	it.awaitRestores()
-	it.must("witness", "message.get", `{"id":"$message"}`)
+	it.must("target", "message.get", `{"id":"$message"}`)
+	it.expect(it.must("founder", "channel.list", inCommunity), `#(id=="$second")`, "")
+	it.vars["actor"] = protocol.UserID{}.String() // all deleted accounts
+	it.expectUndone("founder", 1, "")
+}
+
+func checkUndoReachesDeletedChannel(it *interactionTest) {
+	it.vars["remark"] = it.sendInGeneral("witness", "hello")
+	await(it.t, "the message", func() bool { return it.isShown("remark") })
+	it.must("me", "channel.delete", `{"id":"$general"}`)
+	for _, member := range []string{"$target", "$witness"} {
+		it.must("me", "moderation.ban", `{"communityId":"$community","userId":"`+member+`","deleteMessageSeconds":604800}`)
+	}
+	await(it.t, "the cleanups", func() bool { return !it.isShown("message") && !it.isShown("remark") })
+	it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "groups.#.state", `["POSSIBLE","POSSIBLE"]`)
+	it.expectUndone("founder", 3, "")
+	it.awaitRestores()
+	it.must("founder", "message.get", `{"id":"$remark"}`)
+	if !it.isShown("message") {
+		it.t.Error("a message has stayed in the trash")
+	}
+}
+
+func checkUndoReportsHiddenMessages(it *interactionTest) {
+	it.letWitnessUndo()
+	it.must("founder", "channelmember.remove", `{"channelId":"$private","userId":"$witness"}`)
+	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":600,"deleteMessageSeconds":604800}`)
+	await(it.t, "the cleanup", func() bool { return !it.isShown("confided") })
+	it.expect(it.must("witness", "audit.previewUndo", undoRequest+"}"), "groups.#.state", `["POSSIBLE","REFUSED"]`)
+	it.expectUndone("witness", 0, "moderation.timeout=REFUSED")
+	it.expectUndone("founder", 1, "")
+}
+
+func checkUndoRemovesFirstValues(it *interactionTest) {
+	name := it.must("founder", "community.get", `{"id":"$community"}`).Get("name").Str
+	it.must("me", "community.update", `{"id":"$community","name":"c-$new","language":"fr"}`)
+	it.must("me", "thread.update", `{"parentMessageId":"$message","name":"Spam","locked":true}`)
+	it.must("me", "raid.updateSettings", `{"communityId":"$community","joinThreshold":7,"windowSeconds":5}`)
+	await(it.t, "the log", func() bool {
+		return it.isTrue(`count(*) > 0 FROM audit_entry WHERE community_id = $1 AND kind = 'thread.update'`, it.id("community"))
+	})
+	it.expectUndone("founder", 3, "")
+	it.expect(it.must("founder", "community.get", `{"id":"$community"}`), "name", name, "language", "")
+	it.expect(it.must("founder", "message.get", `{"id":"$message"}`), "extra.thread.name", "")
+
+	it.must("me", "guard.choose", `{"communityId":"$community","audience":"OPEN"}`) // no request takes the answer back
+	if _, failed := it.undoAll("founder"); failed != "guard.choose=MANUAL" {
+		it.t.Errorf("failed: %q", failed)
+	}
+}
+
+func checkUndoesRepeatedBan(it *interactionTest) {
+	for range 2 {
+		it.must("me", "moderation.ban", ofTarget+`,"deleteMessageSeconds":604800}`)
+	}
+	it.expectUndone("founder", 1, "")
+	it.must("target", "member.rejoin", inCommunity)
+	if it.isTrue(`count(*) > 0 FROM cleanup WHERE community_id = $1`, it.id("community")) {
+		it.t.Error("the second cleanup would remove the restored messages again")
+	}
+}
+
+func checkUndoListsLostOverrides(it *interactionTest) {
+	it.must("founder", "override.change",
+		`{"id":"$second","overwrites":[{"targetType":"MEMBER","userId":"$target","allow":["SPEAK"],"deny":[]}]}`)
+	it.must("me", "moderation.kick", ofTarget+`}`)
+	it.expectUndone("founder", 1, "override.change=FINAL")
 }
 
 func checkUndoReturnsTags(it *interactionTest) {

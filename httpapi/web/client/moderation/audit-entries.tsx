@@ -108,8 +108,15 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
       {communityId && (actor || !entry.actorId) && source === "USER" && (
         <IconButton
           icon={Undo2}
-          label={actor ? text.undo.sinceEntry(nameHere(actor)) : text.undo.sinceEntryOfDeleted}
-          onClick={() => openDialog(UndoActions, { communityId, userId: actor?.id, since: entry.createdAt })}
+          label={text.undo.sinceEntry(nameHere(actor) || text.chat.deletedUser)}
+          onClick={() =>
+            openDialog(UndoActions, {
+              communityId,
+              actorId: actor?.id ?? entry.id,
+              isDeleted: !actor,
+              since: entry.createdAt,
+            })
+          }
         />
       )}
     </li>

@@ -33,7 +33,7 @@ export function AuditLog({ communityId }: { communityId?: string }) {
       </div>
       {communityId && actorId && (
         <p class={css.undo}>
-          <Button icon={Undo2} onClick={() => openDialog(UndoActions, { communityId, userId: actorId, since })}>
+          <Button icon={Undo2} onClick={() => openDialog(UndoActions, { communityId, actorId, since })}>
             {text.undo.open}
           </Button>
         </p>

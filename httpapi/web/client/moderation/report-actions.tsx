@@ -81,15 +81,14 @@ export function ReportActions({ report, communityId }: EntryProps) {
 function RemovalActions({ report: { removals, userId, communityId } }: EntryProps) {
   if (!removals) return null;
   const { since } = removals;
-  const undo = (id: string) => openDialog(UndoActions, { communityId: id, userId: userId ?? undefined, since });
   const log = communityId ? pathOf.manage(communityId, "log") : "/instance/log";
   return (
     <>
       <Button size="small" onClick={() => go(userId ? `${log}?${new URLSearchParams({ actor: userId, since })}` : log)}>
         {text.report.reviewRemovals}
       </Button>
-      {communityId && (
-        <Button size="small" onClick={() => undo(communityId)}>
+      {communityId && userId && (
+        <Button size="small" onClick={() => openDialog(UndoActions, { communityId, actorId: userId, since })}>
           {text.undo.open}
         </Button>
       )}

@@ -23,18 +23,16 @@ import { afterFailures, countOf, Groups, isLost, Links, WithoutUrl } from "./und
 
 interface Props {
   communityId: string;
-  /** Without it, the actions of all deleted accounts are undone: the log doesn't tell them apart. */
-  userId?: string;
+  /** A user, or for a deleted account one of its entries in the audit log. */
+  actorId: string;
+  isDeleted?: boolean;
   /** The default is a day ago. */
   since?: string;
   onClose: () => void;
 }
 
-const deletedActors = "00000000-0000-0000-0000-000000000000";
-
 /** The dialog that undoes what a user or bot has done since a time. Closing it stops the work. */
-export function UndoActions({ communityId, userId, since: givenTime, onClose }: Props) {
-  const actorId = userId ?? deletedActors;
+export function UndoActions({ communityId, actorId, isDeleted, since: givenTime, onClose }: Props) {
   // The field shows only minutes, but a given time stays exact until the user changes it.
   const [initialTime] = useState(givenTime ?? new Date(Date.now() - 86_400_000).toISOString());
   const [typed, setTyped] = useState<string>();
@@ -76,13 +74,13 @@ export function UndoActions({ communityId, userId, since: givenTime, onClose }: 
       .filter(Boolean)
       .join(" ");
   };
-  const title = userId ? text.undo.title(nameHere(userOf(userId)) || text.chat.deletedUser) : text.undo.titleOfDeleted;
+  const title = text.undo.title((!isDeleted && nameHere(userOf(actorId))) || text.chat.deletedUser);
   return (
     <Dialog title={title} wide sticky onClose={onClose}>
       <Form submit={() => undo().finally(() => reportModerated({ communityId }))}>
         {({ busy }) => (
           <>
-            {!progress && userId && userId !== me.value?.id && (
+            {!progress && !isDeleted && actorId !== me.value?.id && (
               <p class={page.lead}>
                 {text.undo.stopFirst}{" "}
                 <a class={page.help} href={pathOf.member(communityId, actorId)} onClick={onClose}>
@@ -151,7 +149,7 @@ const Appointed = ({ userIds, ...terms }: AppointedProps) =>
       <Rows>
         {userIds.map((userId) => (
           <Row key={userId} title={nameHere(userOf(userId))}>
-            <Button size="small" onClick={() => openDialog(UndoActions, { ...terms, userId })}>
+            <Button size="small" onClick={() => openDialog(UndoActions, { ...terms, actorId: userId })}>
               {text.undo.open}
             </Button>
           </Row>

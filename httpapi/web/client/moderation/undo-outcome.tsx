@@ -18,7 +18,7 @@ export const isLost = ({ state }: UndoGroup) => state !== "POSSIBLE" && state !=
 /** Corrects a preview by what has failed. */
 export const afterFailures = (groups: UndoGroup[], failed: UndoGroup[]): UndoGroup[] => [
   ...groups.flatMap((group) => {
-    const failures = countOf(failed.filter(({ kind, state }) => kind === group.kind && state !== "FINAL"));
+    const failures = countOf(failed.filter(({ kind }) => kind === group.kind));
     if (comesBack(group)) return group.count > failures ? { ...group, count: group.count - failures } : [];
     return failed.some(({ kind, state }) => kind === group.kind && state === group.state) ? [] : group;
   }),
