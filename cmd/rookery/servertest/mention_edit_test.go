@@ -3,7 +3,6 @@ package servertest
 import (
 	"fmt"
 	"net/http"
-	"slices"
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
@@ -41,8 +40,8 @@ func TestMentionAddedByEdit(t *testing.T) {
 	s.carol.awaitNotification("you do have it")
 	s.owner.send(mentionBody(s.general, "marker", s.bob.mention()))
 	s.bob.awaitNotification("marker")
-	if got := s.bob.notificationsAbout(message); !slices.Equal(got, []string{"USER_MENTION"}) {
-		t.Errorf("the edits have notified bob as %v", got)
+	if got := s.bob.notificationsAbout(message); len(got) > 0 {
+		t.Errorf("the edits have notified bob again, as %v", got)
 	}
 	expectCleanLogs(t, s.nodes...)
 }
