@@ -2695,7 +2695,7 @@ BEGIN
 END $function$;
 
 -- 00220_act.sql
-CREATE FUNCTION adopt_moderation_entry(l moderation_log)
+CREATE FUNCTION adopt_moderation_entry(l record)
  RETURNS void
  LANGUAGE plpgsql
 AS $function$
@@ -2733,7 +2733,7 @@ BEGIN
 END $function$;
 
 -- 00220_act.sql
-CREATE FUNCTION adopt_staff_message(s staff_message)
+CREATE FUNCTION adopt_staff_message(s record)
  RETURNS void
  LANGUAGE plpgsql
 AS $function$

@@ -42,7 +42,7 @@ ALTER TABLE audit_entry ADD COLUMN act_id uuid, ADD COLUMN log_id uuid, ADD COLU
 
 -- Moves a row of moderation_log to the audit entry that was stored with it, or to a new one. Only the time links the two.
 -- +goose StatementBegin
-CREATE FUNCTION adopt_moderation_entry(l moderation_log) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION adopt_moderation_entry(l record) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     own_kind text := audit_kind_of(l.action, l.metadata);
     is_about_message boolean := l.action LIKE '%MESSAGE';
@@ -79,7 +79,7 @@ END $$;
 
 -- Finds the acts of a staff message about a sanction. The message has exactly the time of its row in moderation_log.
 -- +goose StatementBegin
-CREATE FUNCTION adopt_staff_message(s staff_message) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION adopt_staff_message(s record) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     acts uuid[];
 BEGIN
