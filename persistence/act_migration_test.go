@@ -1,7 +1,9 @@
 package persistence_test
 
 import (
+	"io"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -51,6 +53,7 @@ var oldTransactions = []string{
 		SELECT log('raider', 'eve', 'KICK_USER', NULL, 7, false), audit('raid', NULL, 'raid.kick', 7)`,
 	`SELECT log('restored', 'kim', 'UNBAN_USER', NULL, 8), audit('restore', NULL, 'trash.restore', 8)`,
 	`SELECT log('imported', NULL, 'DELETE_MESSAGE', '7', 9, false)`,
+	`SELECT log('without an audit entry', 'kim', 'REMOVE_TIMEOUT', NULL, 10)`,
 }
 
 func TestSanctionsOfOlderReleaseGetTheirActs(t *testing.T) {
@@ -111,6 +114,14 @@ func TestSanctionsOfOlderReleaseGetTheirActs(t *testing.T) {
 			}
 			if err != nil || !slices.Equal(newLog, oldLog) {
 				t.Errorf("the moderation log has %q, %v, want %q", newLog, err, oldLog)
+			}
+
+			run(t, db, `UPDATE audit_entry SET reason = 'only for moderators' WHERE user_id = id('bob')`)
+			bob, _ := protocol.ParseID[protocol.UserID](read(`SELECT id('bob')::text`)[0])
+			var export strings.Builder
+			err = db.ExportAccount(t.Context(), bob, func(string) (io.Writer, error) { return &export, nil })
+			if got := export.String(); err != nil || strings.Contains(got, "only for") || !strings.Contains(got, `"reason" : "ban"`) {
+				t.Errorf("the export of a banned user must have only the reason that they were told: %s, %v", got, err)
 			}
 		})
 	}

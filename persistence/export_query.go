@@ -115,8 +115,12 @@ var (
 	exportPushDevices = query(`
 		SELECT json_build_object('userAgent', user_agent, 'createdAt', ` + iso("created_at") + `)
 		FROM push_subscription WHERE user_id = $1 ORDER BY created_at, id`)
+	// The audit log's reason can be meant only for moderators, so the target gets the one that they were told, or an imported one.
 	exportModeration = query(`
-		SELECT json_build_object('communityId', community_id, 'action', l.action, 'reason', e.reason,
+		SELECT json_build_object('communityId', community_id, 'action', l.action,
+			'reason', CASE WHEN e.actor_id = $1 OR e.act_id = e.id THEN e.reason ELSE (
+				SELECT nullif(s.text, '') FROM staff_message s WHERE s.user_id = $1 AND s.kind <> 'removal'
+					AND s.act_ids @> ARRAY[coalesce(e.act_id, e.id)] ORDER BY s.created_at LIMIT 1) END,
 			'voiceMute', l.metadata->'voiceMute' IS NOT NULL, 'deafen', l.metadata->'deafen' IS NOT NULL,
 			'asModerator', e.actor_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("l.created_at") + `)
 		FROM ` + moderationLog + ` WHERE e.user_id = $1 AND l.target_user_id IS NOT NULL

@@ -4,8 +4,6 @@ import (
 	"context"
 	"sync/atomic"
 
-	"github.com/jackc/pgx/v5"
-
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -42,46 +40,36 @@ func anyHasPush(ctx context.Context, q querier, users []protocol.UserID) (has bo
 	return has, err
 }
 
-// readListeners reads those that are unknown.
-func readListeners(ctx context.Context, conn *pgx.Conn, unknown []*ChannelListeners) error {
-	if len(unknown) == 0 {
+// read does nothing if they are known, or if c is nil.
+func (c *ChannelListeners) read(ctx context.Context, q querier) error {
+	if c == nil || c.Result() != nil {
 		return nil
 	}
-	candidates := make([]withLevelAll, len(unknown))
-	b := &pgx.Batch{}
-	for i, c := range unknown {
-		queueRowOrZero(b, &candidates[i], selectNextWithLevelAll, c.Channel, nil, protocol.MaxNotifiedByDefault+1, NoticeBatch)
-	}
-	if err := conn.SendBatch(ctx, b).Close(); err != nil {
+	var candidates withLevelAll
+	row := q.QueryRow(ctx, selectNextWithLevelAll, c.Channel, nil, protocol.MaxNotifiedByDefault+1, NoticeBatch)
+	if err := replaceNoRows(row.Scan(fieldPointers(&candidates)...), nil); err != nil {
 		return err
 	}
-	found := make([]Listeners, len(unknown))
-	list := make([]audience, len(unknown))
-	for i, c := range candidates {
-		found[i] = Listeners{ChannelName: c.ChannelName, IsIncomplete: len(c.Users) > protocol.MaxNotifiedByDefault}
-		if !found[i].IsIncomplete {
-			list[i] = audience{Place: protocol.AnyID(unknown[i].Channel), Users: c.Users}
-		}
+	found := Listeners{ChannelName: candidates.ChannelName, IsIncomplete: len(candidates.Users) > protocol.MaxNotifiedByDefault}
+	asked := audience{Place: protocol.AnyID(c.Channel)}
+	if !found.IsIncomplete {
+		asked.Users = candidates.Users
 	}
-	alerted := make([][]protocol.UserID, len(unknown))
-	err := readRecipients(ctx, conn, protocol.InChannel(unknown[0].Channel), list, func(i int, r *rules.Recipient) {
+	var alerted []protocol.UserID
+	err := readRecipients(ctx, q, protocol.InChannel(c.Channel), []audience{asked}, func(_ int, r *rules.Recipient) {
 		switch rules.Notification(&rules.SentMessage{}, r) {
 		case protocol.NoticeChannelMessage:
-			found[i].Chosen = append(found[i].Chosen, r.ID)
+			found.Chosen = append(found.Chosen, r.ID)
 		case rules.Alert:
-			found[i].Alerted = append(found[i].Alerted, *r)
-			alerted[i] = append(alerted[i], r.ID)
+			found.Alerted = append(found.Alerted, *r)
+			alerted = append(alerted, r.ID)
 		}
 	})
-	if err != nil {
-		return err
+	if err == nil {
+		found.MayPush, err = anyHasPush(ctx, q, alerted)
 	}
-	for i, c := range unknown {
-		found[i].MayPush, err = anyHasPush(ctx, conn, alerted[i])
-		if err != nil {
-			return err
-		}
-		c.Found.Store(&found[i])
+	if err == nil {
+		c.Found.Store(&found)
 	}
-	return nil
+	return err
 }

@@ -228,7 +228,7 @@ func queueRemoval(b *pgx.Batch, community protocol.CommunityID, lost *LostAccess
 	b.Queue(deleteMembership, community, users)
 }
 
-// LeaveCommunity is RemoveMember for a user's own decision. It returns errIfLastAdmin for the last Community Admin.
+// LeaveCommunity ends a membership by the user's own decision. It returns errIfLastAdmin for the last Community Admin.
 func (db *DB) LeaveCommunity(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, errIfLastAdmin error) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}

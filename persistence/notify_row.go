@@ -56,14 +56,10 @@ func (r *NotifyRow) Statement() *Statement { return notifyAtOnce.forPlace(r.Noti
 // decideAtOnce reads the facts for NotifyRows, and asks the rule.
 func decideAtOnce(ctx context.Context, conn *pgx.Conn, rows, transaction []Row) error {
 	list := Column(rows, func(r *NotifyRow) *NotifyRow { return r })
-	var unknown []*ChannelListeners
 	for _, r := range list {
-		if r.Listeners != nil && r.Listeners.Result() == nil && !slices.Contains(unknown, r.Listeners) {
-			unknown = append(unknown, r.Listeners)
+		if err := r.Listeners.read(ctx, conn); err != nil {
+			return err
 		}
-	}
-	if err := readListeners(ctx, conn, unknown); err != nil {
-		return err
 	}
 	followers, err := readFollowers(ctx, conn, list, transaction)
 	if err != nil {

@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"slices"
 	"strconv"
 
 	"github.com/jackc/pgx/v5"
@@ -81,11 +82,7 @@ var (
 // readRecipients calls visit for each user of the audiences, with the index of the audience. Their places must be of the same kind
 // as in. It leaves out deleted users and channels. visit must copy what it keeps.
 func readRecipients(ctx context.Context, q querier, in protocol.Place, list []audience, visit func(int, *rules.Recipient)) error {
-	hasUsers := false
-	for i := range list {
-		hasUsers = hasUsers || len(list[i].Users) > 0
-	}
-	if !hasUsers {
+	if !slices.ContainsFunc(list, func(a audience) bool { return len(a.Users) > 0 }) {
 		return nil
 	}
 	var i int

@@ -142,7 +142,7 @@ func (e *dueEvent) beginRound(now protocol.Instant) {
 		e.RemindedStart = e.StartsAt
 	case former != 0 && (e.Status == protocol.StatusCanceled || slices.ContainsFunc(e.Exceptions, cancelsFormer)):
 		e.Round = reminderRound{Kind: protocol.ReminderEventCanceled, Start: former, DueAt: dueAt}
-		e.CooldownEnd = now+eventChangeCooldown
+		e.CooldownEnd = now + eventChangeCooldown
 		e.PendingKind = pending // the other dates may have a new place
 	case e.Status == protocol.StatusCanceled || e.Status == protocol.StatusCompleted:
 	case isMoved && isRelocated:
@@ -156,7 +156,7 @@ func (e *dueEvent) beginRound(now protocol.Instant) {
 
 func (e *dueEvent) beginChangeRound(kind string, dueAt, now protocol.Instant) {
 	e.Round = reminderRound{Kind: kind, Start: e.StartsAt, DueAt: dueAt}
-	e.CooldownEnd = now+eventChangeCooldown
+	e.CooldownEnd = now + eventChangeCooldown
 	e.RemindedStart = 0
 	if e.StartsAt > now && e.StartsAt <= now+eventReminderLead { // this round is also the reminder of the start
 		e.RemindedStart, e.Round.DueAt = e.StartsAt, now

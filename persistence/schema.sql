@@ -2719,7 +2719,7 @@ BEGIN
                 AND (l.target_message_id IS NULL OR e.target_id = l.target_message_id)
                 AND (l.channel_id IS NULL OR e.channel_id = l.channel_id)
             ORDER BY e.reason IS DISTINCT FROM nullif(btrim(l.reason), ''), abs(extract(epoch FROM e.created_at - l.created_at)) LIMIT 1);
-        RETURN;
+        IF FOUND THEN RETURN; END IF;
     END IF;
     INSERT INTO audit_entry (id, act_id, community_id, created_at, kind, source, actor_id, user_id, had_user, channel_id, was_private,
         target_id, reason, changes, log_created_at, log_metadata)

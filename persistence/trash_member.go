@@ -69,7 +69,7 @@ var (
 			FROM unnest(` + usersInItem + `) AS t (user_id)
 			LEFT JOIN ` + trashed("community_ban") + ` AS old ON old.user_id = t.user_id AND coalesce(old.expires_at > $4, true)
 			WHERE b.community_id = $2 AND b.user_id = t.user_id AND b.active AND ` + laterBan + ` IS NULL
-				AND (b.created_at <= $3 OR b.moderator_id = (SELECT deleter_id FROM trash_item WHERE id = $1)) IS NOT FALSE
+				AND (b.created_at <= $3 OR b.moderator_id = (SELECT deleter_id FROM trash_item WHERE id = $1))
 				AND NOT EXISTS (SELECT FROM membership m WHERE m.community_id = $2 AND m.user_id = t.user_id)
 			RETURNING b.user_id, b.active)
 		SELECT user_id FROM reverted WHERE NOT active`)

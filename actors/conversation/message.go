@@ -46,7 +46,7 @@ func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome
 				edited := *e.msg
 				edited.Spans, _ = rules.NewSpans(req.ID, *req.Spans) // edit reports the error
 				withText = func(c *automod.Content) { c.Spans = edited.Spans }
-				named = rules.NamedByEdit(t.Caller, &edited, e.everNamed(), t.Now)
+				named, _ = e.namedByEdit(t, &edited)
 			}
 			return s.countThenChange(t, e, &protocol.MessageEdit.Operation, withText, named,
 				func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
@@ -92,9 +92,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	earlier := e.everNamed()
-	named := rules.NamedByEdit(t.Caller, &edited, earlier, t.Now)
-	everNamed := slices.Concat(earlier, named)
+	named, earlier := e.namedByEdit(t, &edited)
 	content := automod.Content{Repeats: c.answer, Print: c.print}
 	if len(named) > 0 {
 		content.AlsoMentioned = earlier
@@ -106,7 +104,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	rows = append(rows, attachmentRows...)
 	if len(rows) > 0 {
 		s.replaceMessage(e, &edited, e.reactions)
-		e.namedBefore = everNamed
+		e.everNamed = append(earlier, named...)
 	}
 	out := turn.Outcome{
 		Reply: e.msg, Rows: rows, ReplyWhenStored: true, MessagesWhenStored: actions,
@@ -123,12 +121,16 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	return out, nil
 }
 
-// everNamed returns the users whom the message names, or has named before an edit.
-func (e *entry) everNamed() []protocol.UserID {
-	if e.namedBefore != nil {
-		return e.namedBefore
+// namedByEdit returns the users whom an edit notifies, and those whom earlier versions have named.
+func (e *entry) namedByEdit(t turn.Turn, edited *protocol.Message) (named, earlier []protocol.UserID) {
+	earlier = e.everNamed
+	if e.msg.EditedAt == nil {
+		earlier = append([]protocol.UserID{}, rules.NamedIn(e.msg)...)
 	}
-	return rules.NamedIn(e.msg)
+	if earlier == nil { // unknown, so the edit might notify them again
+		return nil, nil
+	}
+	return rules.NamedByEdit(t.Caller, edited, earlier, t.Now), earlier
 }
 
 // editText changes the text of a person's message, which already has its new attachments, unless spans is nil. It returns

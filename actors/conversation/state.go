@@ -72,7 +72,7 @@ type entry struct {
 	reactions     []protocol.Reacted // one per user and emoji, oldest first; msg groups them by emoji
 	reactionIndex reactionIndex      // nil until it is needed
 	cachedPayload []byte             // result of payload; nil until it is needed
-	namedBefore   []protocol.UserID  // see everNamed; nil until it is edited
+	everNamed     []protocol.UserID  // by any version; nil if it is unedited, or was edited before it was loaded
 	isRecent      bool               // in State.recent, otherwise in State.notRecent
 }
 

@@ -39,7 +39,7 @@ func newMove(t *testing.T) *move {
 
 func (m *move) try(ctx context.Context, source protocol.DiscordSource) (result protocol.ImportResult, _ error) {
 	reader := readerOf(m.Server)
-	reader.FirstDelay = 200*time.Microsecond
+	reader.FirstDelay = 200 * time.Microsecond
 	reader.OnWait = m.onWait
 	guild, err := reader.Open(ctx, source, fake.Token)
 	if err != nil {

@@ -119,6 +119,8 @@ func NamedByEdit(editor protocol.Caller, edited *protocol.Message, earlier []pro
 	if editor.IsProgram() || isSilent || now-edited.SentAt > mentionEditPeriod { // programs keep lists of names up to date
 		return nil
 	}
-	added := slices.DeleteFunc(NamedIn(edited), func(user protocol.UserID) bool { return slices.Contains(earlier, user) })
+	added := slices.DeleteFunc(NamedIn(edited), func(user protocol.UserID) bool {
+		return user == editor.UserID || slices.Contains(earlier, user)
+	})
 	return added[:min(len(added), max(0, protocol.MaxSpans-len(earlier)))]
 }

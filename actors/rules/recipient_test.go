@@ -100,6 +100,7 @@ func TestNamedByEdit(t *testing.T) {
 	}{
 		{name: "only users, once each", want: []protocol.UserID{ada, ben}},
 		{name: "named before", earlier: []protocol.UserID{ada}, want: []protocol.UserID{ben}},
+		{name: "oneself", editor: protocol.Caller{UserID: ada}, want: []protocol.UserID{ben}},
 		{name: "just in time", age: 300_000, want: []protocol.UserID{ada, ben}},
 		{name: "too late", age: 300_001},
 		{name: "a bot", editor: protocol.Caller{Bot: true}},

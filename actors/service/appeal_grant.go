@@ -49,8 +49,10 @@ func (s *Service) grantAppeal(c command[protocol.GrantAppeal], g *protocol.Trash
 			return granted, err
 		}
 	}
-	if err := u.stopCleanups(c, sanction.Acts); err != nil {
-		return granted, err
+	if u.mayStopCleanup(a) {
+		if err := s.cfg.DB.StopCleanups(c, sanction.Acts, c.Caller.UserID); err != nil {
+			return granted, err
+		}
 	}
 	state, err := u.undo(c, a)
 	if err != nil {

@@ -121,11 +121,13 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 	if err != nil {
 		return progress, err
 	}
-	acts := make([]protocol.AnyID, len(actions))
+	var acts []protocol.AnyID
 	for i := range actions {
-		acts[i] = actions[i].Entry.ID
+		if u.mayStopCleanup(&actions[i]) {
+			acts = append(acts, actions[i].Entry.ID)
+		}
 	}
-	if err := u.stopCleanups(c, acts); err != nil {
+	if err := s.cfg.DB.StopCleanups(c, acts, c.Caller.UserID); err != nil {
 		return progress, err
 	}
 	began := time.Now()
@@ -155,12 +157,10 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 	return progress, nil
 }
 
-// stopCleanups also reaches those that have found nothing yet, which would take what earlier acts give back.
-func (u *undoing) stopCleanups(ctx context.Context, acts []protocol.AnyID) error {
-	if !u.grant.Includes(protocol.TrashedMessages) {
-		return nil
-	}
-	return u.cfg.DB.StopCleanups(ctx, acts, u.query.Reader.UserID)
+// mayStopCleanup reports whether the caller may restore all that an action has removed. A cleanup that has found nothing yet must
+// stop too, because it would take what earlier acts give back.
+func (u *undoing) mayStopCleanup(a *persistence.LoggedAction) bool {
+	return u.grant.Includes(protocol.TrashedMessages) && len(u.restorableItems(a)) == len(a.Items)
 }
 
 // undo returns UndoPossible only if all of an action is undone. It leaves the permission checks to the operations that it calls,
