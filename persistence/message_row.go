@@ -143,7 +143,8 @@ var updateMessages = newStatement(Statement{
 	), old_mentions AS (
 		DELETE FROM message_mention WHERE message_id = ANY ($1::uuid[]) RETURNING message_id
 	), reviewed AS (
-		INSERT INTO notification_review (message_id) SELECT DISTINCT message_id FROM old_mentions
+		INSERT INTO notification_review (message_id)
+		SELECT message_id FROM old_mentions UNION SELECT id FROM edited WHERE id = ANY ($5::uuid[])
 	)` + insertMentions(`$5::uuid[], $6::uuid[], $7::uuid[], $8::text[]`, `edited`),
 	Args: func(rows []Row) []any {
 		args := []any{

@@ -213,7 +213,7 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 
 // A review deletes the notifications that users must not see any more. The table notification_review lists the users,
 // channels and messages whose notifications must be reviewed. Triggers add a row when somebody loses the right to read
-// a conversation, and the statement updateMessages adds one when an edit may have removed a mention.
+// a conversation, and the statement updateMessages adds one when an edit may have changed a mention.
 var (
 	// conversationReadable is an SQL condition: the user of the notification n may read its conversation.
 	// Test notifications have no conversation, and pass. RowExists is an EXISTS that is faster for many notifications.
@@ -227,16 +227,20 @@ var (
 	messageVisible = RowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible)
 
 	// messageStillNotifies is an SQL condition: the message of the notification n exists, and one of these holds:
-	//   - n needs no mention: it is a CHANNEL_MESSAGE, a THREAD_REPLY, or a DIRECT_MESSAGE outside of a thread.
+	//   - n needs no mention: it is a CHANNEL_MESSAGE, a THREAD_REPLY, or a DIRECT_MESSAGE outside of a thread. A mention
+	//     that an edit has added replaces it.
 	//   - The message mentions the user, an alias group or a role of the user, or everybody (special_kind: @channel or @here).
 	//     @here counts as everybody, because it is not known who was online.
 	//   - The message is an inline reply that notifies the user.
-	messageStillNotifies = `(` + messageVisible + ` AND (
-		n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY') OR n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
+	messageStillNotifies = `(` + messageVisible + ` AND CASE WHEN n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY')
+		THEN NOT ` + RowExists(`FROM notification o JOIN message_mention x USING (message_id, user_id)
+			WHERE message_id = n.message_id AND user_id = n.user_id AND o.type IN ('USER_MENTION', 'DIRECT_MESSAGE')`) + `
+		ELSE n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
 		OR ` + RowExists(`FROM message m WHERE m.id = n.message_id AND n.user_id = `+repliedUser) + `
 		OR ` + RowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IN ('here', 'channel')
 			OR `+RowExists(`FROM role_assignment a WHERE a.user_id = n.user_id AND a.role_id::text = x.special_kind`)+`
-			OR `+RowExists(`FROM alias_group_member g WHERE g.alias_group_id = x.alias_id AND g.user_id = n.user_id`)+`)`) + `))`
+			OR `+RowExists(`FROM alias_group_member g WHERE g.alias_group_id = x.alias_id AND g.user_id = n.user_id`)+`)`) + `
+		END)`
 )
 
 // reviewKind describes the reviews of channels, or those of messages.

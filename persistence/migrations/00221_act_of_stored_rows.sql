@@ -1,8 +1,8 @@
 -- Gives the stored sanctions their acts. This is separate from the previous migration, whose locks stop every change in a community.
 
 -- +goose Up
-SELECT adopt_moderation_entry(l) FROM moderation_log l WHERE NOT EXISTS (SELECT FROM audit_entry e WHERE e.id = l.id)
-    AND NOT EXISTS (SELECT FROM audit_entry e WHERE e.log_id = l.id)
+-- With two conditions on audit_entry, Postgres would expect no row from the first, and read the whole table for each row in the second.
+SELECT adopt_moderation_entry(l) FROM moderation_log l WHERE NOT EXISTS (SELECT FROM audit_entry e WHERE coalesce(e.log_id, e.id) = l.id)
 ORDER BY l.created_at, l.id;
 
 SELECT adopt_staff_message(s) FROM staff_message s WHERE s.act_ids IS NULL AND s.kind IN ('warning', 'timeout', 'kick', 'ban')

@@ -43,6 +43,13 @@ func TestMentionAddedByEdit(t *testing.T) {
 	if got := s.bob.notificationsAbout(message); len(got) > 0 {
 		t.Errorf("the edits have notified bob again, as %v", got)
 	}
+
+	s.alice.call("PUT", "/api/notifications/channels/"+s.general+"/override", map[string]string{"level": "all"}, nil)
+	message = s.owner.send(load.MessageBody(s.general, "small talk"))
+	replaced := s.alice.awaitNotification("small talk")
+	edit("for you", s.alice.mention())
+	s.alice.awaitNotification("for you")
+	s.alice.awaitEvent("notificationRead", replaced.NotificationID)
 	expectCleanLogs(t, s.nodes...)
 }
 
