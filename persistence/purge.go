@@ -47,7 +47,7 @@ var purges = []purge{
 		next:  query(`SELECT id FROM trash_item WHERE kept_until IS NULL LIMIT 1 FOR NO KEY UPDATE`),
 		first: purgeTrashedMessages,
 		rows:  []string{deleteRows("trash_row", "item_id"), deleteRows("trash_message", "item_id")},
-		self:  deleteTrashItem,
+		self:  purgeTrashItem,
 	},
 	{
 		kind: "channel",

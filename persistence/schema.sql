@@ -159,6 +159,7 @@ CREATE TABLE audit_entry (
     undone boolean NOT NULL DEFAULT false,
     user_role_ids uuid[],
     deleted_actor uuid,
+    has_lost_items boolean NOT NULL DEFAULT false,
     act_id uuid,
     log_id uuid,
     log_created_at timestamp(3) with time zone,

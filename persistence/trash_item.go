@@ -84,6 +84,9 @@ var (
 
 	releaseTrashItem = query(`UPDATE trash_item SET kept_until = NULL WHERE id = $1 AND kept_until IS NOT NULL AND NOT restoring`)
 	expireTrashItems = query(`UPDATE trash_item SET kept_until = NULL WHERE kept_until <= $1 AND NOT restoring`)
+	purgeTrashItem   = query(`
+		WITH purged AS (` + deleteTrashItem + ` RETURNING act_id, count)
+		UPDATE audit_entry e SET has_lost_items = true FROM purged WHERE e.id = purged.act_id AND purged.count > 0`)
 )
 
 // TrashItem reads an item, or returns protocol.ErrNotInTrash.

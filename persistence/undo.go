@@ -13,11 +13,19 @@ import (
 // LoggedAction is an entry of a community's audit log, with what the trash has of it. Even a hidden entry has all its fields.
 type LoggedAction struct {
 	Entry    storedAuditEntry
-	IsUndone bool
+	IsUndone bool   // apart from Items
 	Username string // of the affected user
 	Items    []ActionItem
 
-	IsUsedSince bool // its channel, or a channel of its category, has a later message or is newer
+	IsUsedSince    bool            // its channel, or a channel of its category, has a later message or is newer
+	HasLostItems   bool            // something that it has removed is deleted for good
+	EarlierTimeout *EarlierTimeout // of the user, if the action is a timeout too
+}
+
+// EarlierTimeout is the timeout that would have stayed without the actions to undo. It may be over.
+type EarlierTimeout struct {
+	End    time.Time
+	Reason *string
 }
 
 // ActionItem is an item in the trash, or a deleted channel.
@@ -48,6 +56,18 @@ func isByActor(e string) string {
 		OR ` + e + `.deleted_actor = (SELECT deleted_actor FROM audit_entry WHERE id = $7 AND community_id = $6)))`
 }
 
+// isToUndo returns an SQL condition: the entry e is by the actor since the time $8, or a timeout by an AutoMod rule that the
+// actor has added or changed since then.
+func isToUndo(e string) string {
+	return `(` + e + `.created_at >= $8 AND (` + isByActor(e) + `
+		OR ` + e + `.kind = 'moderation.timeout' AND ` + e + `.source = 'AUTOMOD' AND ` + RowExists(`FROM audit_entry rule
+			WHERE rule.community_id = $6 AND rule.kind IN ('automod.create', 'automod.update') AND rule.target_id = `+e+`.target_id
+				AND rule.created_at BETWEEN $8 AND `+e+`.created_at AND `+isByActor("rule")) + `))`
+}
+
+// hasLostItems is an SQL condition on the audit entry e. An item waits for PurgeDeleted after it has left the trash.
+const hasLostItems = `(e.has_lost_items OR (SELECT count(*) > 0 FROM trash_item WHERE act_id = e.id AND kept_until IS NULL AND count > 0))`
+
 // actionItemColumns are the fields of an ActionItem for the trash_item i.
 const actionItemColumns = `i.id, i.kind, i.name, i.channel_id AS channel, i.count,
 	EXISTS (SELECT FROM channel WHERE id = i.channel_id AND deleted_at IS NOT NULL) AS "inDeletedChannel",
@@ -69,7 +89,14 @@ var (
 )
 
 var (
-	// selectLoggedActions includes the timeouts by the AutoMod rules that the actor has added or changed before.
+	// earlierTimeout is the last start or end of a timeout that the user had before the entry e, among those that stay.
+	earlierTimeout = `(
+		SELECT json_build_object('reason', o.reason, 'end', jsonb_path_query_first(o.changes, '$[*] ? (@.field == "timedOutUntil").after'))
+		FROM audit_entry o WHERE e.kind = 'moderation.timeout' AND o.user_id = e.user_id AND o.community_id = $6
+			AND o.created_at < e.created_at
+			AND (o.kind = 'moderation.removeTimeout' OR o.kind = 'moderation.timeout' AND ` + isToUndo("o") + ` IS NOT TRUE)
+		ORDER BY o.created_at DESC LIMIT 1)`
+
 	selectLoggedActions = query(`
 		SELECT ` + auditColumns + `, e.undone, coalesce((SELECT username FROM app_user WHERE id = e.user_id), ''), (
 			SELECT json_agg(item ORDER BY channel NULLS FIRST) FROM (
@@ -80,12 +107,10 @@ var (
 						AND later.kind = e.kind AND later.created_at > e.created_at)) AS item),
 			split_part(e.kind, '.', 1) IN ('channel', 'override', 'publication') AND ` + RowExists(`FROM channel c
 				WHERE c.community_id = $6 AND e.target_id IN (c.id, c.category_id) AND date_trunc('milliseconds', e.created_at) <
-					greatest(c.created_at, (SELECT sent_at FROM message WHERE channel_id = c.id ORDER BY seq DESC LIMIT 1))`) + `
+					greatest(c.created_at, (SELECT sent_at FROM message WHERE channel_id = c.id ORDER BY seq DESC LIMIT 1))`) + `,
+			` + hasLostItems + `, ` + earlierTimeout + `
 		FROM audit_entry e
-		WHERE e.community_id = $6 AND e.act_id IS NULL AND e.created_at >= $8 AND (` + isByActor("e") + `
-				OR e.kind = 'moderation.timeout' AND e.source = 'AUTOMOD' AND ` + RowExists(`FROM audit_entry rule
-					WHERE rule.community_id = $6 AND rule.kind IN ('automod.create', 'automod.update') AND rule.target_id = e.target_id
-						AND rule.created_at BETWEEN $8 AND e.created_at AND `+isByActor("rule")) + `)
+		WHERE e.community_id = $6 AND e.act_id IS NULL AND ` + isToUndo("e") + `
 			AND ($10::uuid IS NULL OR (e.created_at, e.id) < ($9::timestamptz, $10))
 		ORDER BY e.created_at DESC, e.id DESC LIMIT $11`)
 
@@ -125,7 +150,11 @@ var (
 		SELECT id FROM unnest($2::text[]::uuid[]) AS u (id) WHERE ` + RowExists(`FROM audit_entry
 			WHERE actor_id = u.id AND created_at >= $3 AND community_id = $1 AND act_id IS NULL AND NOT undone`))
 
-	markUndone = query(`UPDATE audit_entry SET undone = true WHERE id = $1`)
+	markUndone = query(`UPDATE audit_entry SET undone = true WHERE id = ANY ($1)`)
+
+	selectIsInTrash = query(`
+		SELECT EXISTS (SELECT FROM trash_item WHERE community_id = $1 AND id = $2 AND kept_until IS NOT NULL AND NOT restoring)
+			OR EXISTS (SELECT FROM channel c WHERE ` + isTrashedChannel + `)`)
 )
 
 // LoggedActions lists what q.Actor has done since a time, the newest first. See protocol.UndoActions for deleted accounts.
@@ -164,9 +193,14 @@ func (db *DB) ActorsAmong(ctx context.Context, community protocol.CommunityID, u
 	return listRows(ctx, db, "list who has acted", pgx.RowTo[protocol.UserID], selectActorsAmong, community, users, since)
 }
 
-// MarkUndone keeps an entry from being undone twice.
-func (db *DB) MarkUndone(ctx context.Context, entry protocol.AnyID) error {
-	return db.exec(ctx, "mark an action as undone", markUndone, entry)
+// MarkUndone keeps entries from being undone twice. What the trash still has of them can be restored.
+func (db *DB) MarkUndone(ctx context.Context, entries ...protocol.AnyID) error {
+	return db.exec(ctx, "mark an action as undone", markUndone, entries)
+}
+
+// IsInTrash reports whether an ActionItem is still there to restore.
+func (db *DB) IsInTrash(ctx context.Context, community protocol.CommunityID, item protocol.AnyID) (bool, error) {
+	return readValueOrZero[bool](ctx, db, "look for an item of the trash", selectIsInTrash, community, item)
 }
 
 // CancelWaiting keeps roles or private channels from returning to former members when they rejoin.

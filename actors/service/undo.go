@@ -38,6 +38,9 @@ const (
 // unfinished is the state of an action that the next request continues.
 const unfinished protocol.UndoState = "UNFINISHED"
 
+// alreadyUndone has the refusals which say that someone else was faster.
+var alreadyUndone = []protocol.Reason{protocol.ReasonAlreadyMember, protocol.ReasonAlreadyPinned, protocol.ReasonNotPinned}
+
 var errUndoSince = protocol.Invalid([]protocol.FieldError{
 	{Field: "since", Rule: "isDateString", Message: "since must be a time such as 2030-01-31T18:00:00Z"},
 })
@@ -133,7 +136,7 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 	began := time.Now()
 	for i := range actions {
 		a := &actions[i]
-		if !a.IsUndone && (len(a.Items) > 0 || u.inverseOf(a) != nil) {
+		if len(a.Items) > 0 || !a.IsUndone && u.inverseOf(a) != nil {
 			state, err := u.undo(c, a)
 			if err != nil {
 				return progress, err
@@ -141,6 +144,9 @@ func (s *Service) undoActions(c command[protocol.UndoActions], g *protocol.Trash
 			if state == unfinished {
 				progress.ContinuationToken = new(a.TokenBefore())
 				break
+			}
+			if a.HasLostItems {
+				state = worst(state, protocol.UndoFinal)
 			}
 			if state == protocol.UndoPossible {
 				progress.Undone++
@@ -178,14 +184,14 @@ func (u *undoing) undo(ctx context.Context, a *persistence.LoggedAction) (protoc
 	if err != nil || ofPosts == unfinished {
 		return ofPosts, err
 	}
-	ofItems, err := u.run(ctx, a, u.restoring(a.Items))
+	ofItems, err := u.restoreItems(ctx, a)
 	if err != nil {
 		return "", err
 	}
 	u.countLostOverrides(a)
 	ofChanges, err := u.revert(ctx, a)
 	state := worst(ofPosts, ofItems, ofChanges)
-	if err == nil && state == protocol.UndoPossible && len(a.Items) == 0 { // otherwise the trash knows what is left to restore
+	if err == nil && state == protocol.UndoPossible {
 		err = u.cfg.DB.MarkUndone(ctx, a.Entry.ID)
 	}
 	return state, err
@@ -214,6 +220,9 @@ func (u *undoing) run(ctx context.Context, a *persistence.LoggedAction, requests
 			return "", err
 		case errors.Is(err, protocol.ErrFileNotFound):
 			states[i] = protocol.UndoFinal
+		case slices.Contains(alreadyUndone, refusal.Reason):
+			states[i] = protocol.UndoGone
+			continue
 		case a.Entry.Hidden, errors.Is(err, protocol.ErrNotInTrash): // "not found" stands for a missing permission
 			states[i] = protocol.UndoRefused
 		case refusal.Code == protocol.CodeNotFound && r.Op.Method == http.MethodDelete: // someone else was faster
@@ -228,16 +237,27 @@ func (u *undoing) run(ctx context.Context, a *persistence.LoggedAction, requests
 	return worst(states...), nil
 }
 
-func (u *undoing) restoring(items []persistence.ActionItem) (requests []undo.Request) {
-	for _, item := range items {
+func (u *undoing) restoreItems(ctx context.Context, a *persistence.LoggedAction) (protocol.UndoState, error) {
+	var states []protocol.UndoState
+	for _, item := range a.Items {
 		r := undo.Request{Op: &protocol.TrashRestore.Operation, Fields: map[string]any{"itemId": item.ID}}
 		r.Fields["keepLink"] = slices.Contains(u.links, item.ID)
 		if item.Kind == protocol.TrashedChannel {
 			r = undo.Request{Op: &protocol.ChannelRestore.Operation}
 		}
-		requests = append(requests, r)
+		state, err := u.run(ctx, a, []undo.Request{r})
+		isLeft := false
+		if err == nil && state != protocol.UndoPossible {
+			isLeft, err = u.cfg.DB.IsInTrash(ctx, u.query.Community, item.ID)
+		}
+		if err != nil {
+			return "", err
+		}
+		if state == protocol.UndoPossible || isLeft { // otherwise, someone else was faster
+			states = append(states, state)
+		}
 	}
-	return requests
+	return worst(states...), nil
 }
 
 // revert undoes what the trash doesn't have, and then checks the result.
@@ -256,6 +276,9 @@ func (u *undoing) revert(ctx context.Context, a *persistence.LoggedAction) (prot
 		return "", err
 	}
 	present, exists, err = u.present(ctx, a, subjects)
+	if exists && state == protocol.UndoRefused && len(inverse.Requests(a.Entry.AuditEntry, present)) == 0 { // someone else was faster
+		state = protocol.UndoGone
+	}
 	if exists && undo.Remains(a.Entry.AuditEntry, present) {
 		state = worst(state, protocol.UndoManual)
 	}
@@ -271,6 +294,10 @@ func (u *undoing) present(ctx context.Context, a *persistence.LoggedAction,
 	}
 	if err := json.Unmarshal(surroundings, &p); err != nil {
 		return p, false, err
+	}
+	if t := a.EarlierTimeout; t != nil {
+		p.EarlierTimeoutEnd = t.End
+		p.EarlierTimeoutReason = t.Reason
 	}
 	for _, subject := range fields {
 		p.Add(subject)

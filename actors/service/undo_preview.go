@@ -55,24 +55,27 @@ func (u *undoing) preview(a *persistence.LoggedAction, p *protocol.UndoPreview) 
 	items := u.restorableItems(a)
 	_, hasInverse := undo.InverseOf(a.Entry.AuditEntry)
 	switch isRemoval := undo.Losses[a.Entry.Kind] == undo.Restorable && !hasInverse; {
-	case a.IsUndone:
+	case a.IsUndone && len(a.Items) == 0:
 		u.count(a, protocol.UndoGone)
 	case len(items) > 0:
 		u.count(a, protocol.UndoPossible)
 		if len(items) < len(a.Items) {
 			u.count(a, protocol.UndoRefused)
 		}
+		if a.HasLostItems {
+			u.count(a, protocol.UndoFinal)
+		}
 		u.countLostOverrides(a)
 	case a.Entry.Hidden || len(a.Items) > 0:
 		u.count(a, protocol.UndoRefused)
-	case isRemoval && u.hasTrash:
+	case isRemoval && u.hasTrash && !a.HasLostItems:
 		u.count(a, protocol.UndoGone)
 	default:
 		isPossible := u.inverseOf(a) != nil
 		if isPossible {
 			u.count(a, protocol.UndoPossible)
 		}
-		if isRemoval || undo.IsPartlyLost(a.Entry.AuditEntry, u.hasTrash) {
+		if isRemoval || a.HasLostItems || undo.IsPartlyLost(a.Entry.AuditEntry, u.hasTrash) {
 			u.count(a, protocol.UndoFinal)
 		} else if !isPossible {
 			u.count(a, protocol.UndoManual)

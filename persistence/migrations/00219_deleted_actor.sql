@@ -1,9 +1,10 @@
 -- The entries of one deleted account share a value, so that they can be undone without those of other deleted accounts.
+-- has_lost_items says that something which an act has removed was deleted for good.
 
 -- +goose Up
 SET LOCAL lock_timeout = '500ms';
 
-ALTER TABLE audit_entry ADD COLUMN deleted_actor uuid;
+ALTER TABLE audit_entry ADD COLUMN deleted_actor uuid, ADD COLUMN has_lost_items boolean NOT NULL DEFAULT false;
 
 -- The trash still knows the entries of its accounts.
 WITH account AS MATERIALIZED (SELECT id, gen_random_uuid() AS deleted_actor FROM trash_account)

@@ -39,10 +39,9 @@ var inverses = map[string]Inverse{
 	"message.pin":          opposite(&protocol.MessageUnpin.Operation),
 	"message.unpin":        opposite(&protocol.MessagePin.Operation),
 
-	"bot.add":            ending(&protocol.BotRemove.Operation, "member"),
-	"moderation.deafen":  ending(&protocol.ModerationUndeafen.Operation, "voiceDeafened"),
-	"moderation.mute":    ending(&protocol.ModerationUnmute.Operation, "voiceMuted"),
-	"moderation.timeout": ending(&protocol.ModerationRemoveTimeout.Operation, "timedOutUntil"),
+	"bot.add":           ending(&protocol.BotRemove.Operation, "member"),
+	"moderation.deafen": ending(&protocol.ModerationUndeafen.Operation, "voiceDeafened"),
+	"moderation.mute":   ending(&protocol.ModerationUnmute.Operation, "voiceMuted"),
 
 	"channel.move":       both(oldValues(&protocol.ChannelMove.Operation), oldAccess),
 	"channel.moveDown":   oldValues(&protocol.ChannelMove.Operation),
@@ -53,6 +52,7 @@ var inverses = map[string]Inverse{
 		&protocol.RaidUpdateSettings.Operation),
 
 	"bot.remove":                   {Requests: oldBot},
+	"moderation.timeout":           {Requests: oldTimeout},
 	"moderation.warn":              {Requests: oldWarnings},
 	"publication.set":              {Requests: oldPublication},
 	"role.assign":                  {Requests: oldRoles},
@@ -130,6 +130,17 @@ func WithdrawWarning(id protocol.AnyID) Request {
 }
 
 func oldWarnings(e protocol.AuditEntry, _ Present) []Request { return []Request{WithdrawWarning(e.ID)} }
+
+// oldTimeout ends a timeout, or brings back the one that it has replaced.
+func oldTimeout(e protocol.AuditEntry, p Present) []Request {
+	const minSeconds = 60 // of a timeout by a person
+	end := ending(&protocol.ModerationRemoveTimeout.Operation, "timedOutUntil").Requests(e, p)
+	seconds := int(p.EarlierTimeoutEnd.Sub(p.Now).Seconds())
+	if len(end) == 0 || seconds < minSeconds {
+		return end
+	}
+	return []Request{{&protocol.ModerationTimeout.Operation, map[string]any{"durationSeconds": seconds, "reason": p.EarlierTimeoutReason}}}
+}
 
 // removeFirstName is needed because an update can't make a thread nameless.
 func removeFirstName(e protocol.AuditEntry, p Present) []Request {

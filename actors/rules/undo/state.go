@@ -21,6 +21,10 @@ type Present struct {
 	Places     []Place // of the categories, or of the channels with the type of the entry's channel
 	ForumTags  []protocol.ForumTag
 	URLHolder  *protocol.UserID // who has made the URL of the entry's webhook
+
+	// The timeout that the entry's user would have without the actions to undo. It may be over.
+	EarlierTimeoutEnd    time.Time
+	EarlierTimeoutReason *string
 }
 
 // Place is where a channel or category is listed. Positions count on across categories.

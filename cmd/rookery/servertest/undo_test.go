@@ -3,6 +3,7 @@ package servertest
 import (
 	"net/http"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -76,9 +77,11 @@ func TestUndo(t *testing.T) {
 		"a declined application": checkApprovesAfterAll, "the audience of a private channel": checkUndoReturnsAudience,
 		"an allow from before it was private": checkUndoOpensNoPrivateChannel,
 		"messages in a hidden channel":        checkUndoReportsHiddenMessages, "first values": checkUndoRemovesFirstValues,
-		"personal overrides": checkUndoListsLostOverrides, "an extended timeout": checkGrantsExtendedTimeout,
-		"a timeout by AutoMod": checkGrantsAutoModTimeout, "an appeal after the trash": checkGrantReportsExpiredItems,
-		"a repeated ban": checkUndoesRepeatedBan, "bans after a deleted channel": checkUndoReachesDeletedChannel,
+		"personal overrides":        checkUndoListsLostOverrides,
+		"an appeal after the trash": checkGrantReportsExpiredItems,
+		"a repeated ban":            checkUndoesRepeatedBan, "bans after a deleted channel": checkUndoReachesDeletedChannel,
+		"purged messages": checkUndoListsPurgedMessages, "an appeal after a purge": checkGrantReportsPurgedMessages,
+		"two at once": checkUndoesConcurrently, "an earlier timeout": checkUndoKeepsEarlierTimeout,
 	} {
 		t.Run(name, func(t *testing.T) { check(stage.newRogueAdmin(t)) })
 	}
@@ -294,6 +297,76 @@ func checkUndoReportsHiddenMessages(it *interactionTest) {
 	it.expect(it.must("witness", "audit.previewUndo", undoRequest+"}"), "groups.#.state", `["POSSIBLE","REFUSED"]`)
 	it.expectUndone("witness", 0, "moderation.timeout=REFUSED")
 	it.expectUndone("founder", 1, "")
+}
+
+// purgeCleanup sanctions the target with a cleanup, and deletes the messages of one channel for good.
+func (it *interactionTest) purgeCleanup(operation, fields string) {
+	it.must("me", operation, ofTarget+fields+withCleanup)
+	await(it.t, "the cleanup", func() bool { return !it.isShown("message") && !it.isShown("confided") })
+	it.stage.exec(it.t, `DELETE FROM cleanup WHERE community_id = $1`, it.id("community"))
+	it.vars["item"] = it.must("owner", "trash.list", inCommunity).Get(`items.#(kind=="MESSAGES").id`).Str
+	session := newID()
+	it.stage.exec(it.t, `INSERT INTO reauthentication (user_id, session_id, expires_at) VALUES ($1, $2, 'infinity')`,
+		it.id("owner"), session)
+	it.tokens["owner"] = it.stage.token(it.t, it.id("owner"), session)
+	it.must("owner", "trash.purge", restoreItem)
+}
+
+func checkUndoListsPurgedMessages(it *interactionTest) {
+	it.purgeCleanup("moderation.ban", "")
+	for range 2 { // before and after the item's row is deleted
+		it.expect(it.must("founder", "audit.previewUndo", undoRequest+"}"), "groups.#.state", `["POSSIBLE","FINAL"]`)
+		it.stage.purgeDeleted(it.t)
+	}
+	it.expectUndone("founder", 0, "moderation.ban=FINAL")
+	it.must("target", "member.rejoin", inCommunity)
+}
+
+func checkGrantReportsPurgedMessages(it *interactionTest) {
+	it.purgeCleanup("moderation.timeout", `,"durationSeconds":600`)
+	it.appeal("timeout")
+	it.expect(it.must("founder", "report.grant", ofAppeal), "isPartial", "true")
+	it.expectUndone("founder", 0, "")
+}
+
+func checkUndoesConcurrently(it *interactionTest) {
+	it.must("me", "message.unpin", `{"messageId":"$pinned"}`)
+	it.must("me", "message.pin", `{"messageId":"$reacted"}`)
+	it.must("me", "role.assign", `{"communityId":"$community","userId":"$witness","roleId":"$role"}`)
+	it.must("me", "role.unassign", ofTarget+`,"roleId":"$given"}`)
+	it.must("me", "channelmember.remove", `{"channelId":"$private","userId":"$witness"}`)
+	it.must("me", "moderation.mute", ofTarget+`}`)
+	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":600}`)
+	it.must("me", "moderation.warn", ofTarget+`,"reason":"Be kind"}`)
+	it.must("me", "alias.delete", `{"groupId":"$alias"}`)
+	it.must("me", "emoji.delete", `{"communityId":"$community","emojiId":"$customEmoji"}`)
+	it.must("me", "message.remove", `{"messageId":"$message"}`)
+	it.must("me", "channel.delete", `{"id":"$second"}`)
+	var both sync.WaitGroup
+	for _, caller := range []string{"founder", "owner"} {
+		both.Go(func() {
+			if _, failed := it.undoAll(caller); strings.Count(failed, "=") > strings.Count(failed, "=GONE") {
+				it.t.Errorf("all is back, but these have failed for the %s: %s", caller, failed)
+			}
+		})
+	}
+	both.Wait()
+}
+
+func checkUndoKeepsEarlierTimeout(it *interactionTest) {
+	it.must("founder", "moderation.timeout", ofTarget+`,"durationSeconds":600,"reason":"Spam"}`)
+	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":6000,"reason":"Revenge"}`)
+	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":9000}`)
+	it.expectUndone("founder", 1, "moderation.timeout=GONE")
+	if !it.isTrue(`count(*) = 1 FROM community_timeout WHERE community_id = $1 AND reason = 'Spam'
+		AND expires_at BETWEEN now() AND now() + interval '601 seconds'`, it.id("community")) {
+		it.t.Error("the earlier timeout isn't back")
+	}
+
+	it.must("founder", "moderation.removeTimeout", ofTarget+`}`)
+	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":600}`)
+	it.undoAll("founder")
+	it.sendInGeneral("target", "the earlier timeout was removed")
 }
 
 func checkUndoRemovesFirstValues(it *interactionTest) {
