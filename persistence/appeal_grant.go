@@ -9,13 +9,14 @@ import (
 )
 
 var (
-	// selectAppealedSanction reads a timeout that was replaced from the last of its messages, which has all the acts.
+	// selectAppealedSanction reads the last timeout that shares an act with the appealed message, or else that message: an extension
+	// has its own message, and so may the copies that AutoMod has removed. A timeout that came after the appeal isn't part of it.
 	selectAppealedSanction = query(`
-		SELECT s.id, s.kind, s.user_id, last.lifted_at IS NULL AND coalesce(last.ends_at > now(), true), last.act_ids
+		SELECT s.id, last.kind, s.user_id, last.lifted_at IS NULL AND coalesce(last.ends_at > now(), true), s.act_ids || last.act_ids
 		FROM report r JOIN staff_message s ON s.id = ` + appealedID + ` CROSS JOIN LATERAL (
-			SELECT * FROM staff_message o WHERE o.user_id = s.user_id AND o.kind = s.kind
-				AND (o.id = s.id OR s.kind = 'timeout' AND o.act_ids @> s.act_ids)
-			ORDER BY cardinality(o.act_ids) DESC LIMIT 1) AS last
+			SELECT * FROM staff_message o WHERE o.user_id = s.user_id
+				AND (o.id = s.id OR o.kind = 'timeout' AND o.act_ids && s.act_ids AND o.created_at <= r.created_at)
+			ORDER BY o.kind = 'timeout' DESC, o.created_at DESC, o.ends_at DESC LIMIT 1) AS last
 		WHERE r.id = $3 AND r.community_id = $2 AND r.status = 'open' AND ` + seesInCommunity("$1"))
 
 	lockSharedItems = query(`
@@ -25,6 +26,8 @@ var (
 		SELECT ` + actionItemColumns + ` FROM trash_item i
 		WHERE act_id = ANY ($1) AND user_id = $2 AND kept_until IS NOT NULL AND NOT restoring
 		ORDER BY channel_id IS NOT NULL, deleted_at DESC`)
+
+	selectHasLostItems = query(`SELECT EXISTS (SELECT FROM audit_entry e WHERE e.id = ANY ($1) AND ` + hasLostItems + `)`)
 
 	// splitMember and splitMessages move what the item $1 has of the user $2 to the new item $3.
 	splitMember = splitItem(`
@@ -48,7 +51,7 @@ var (
 	// Restoring an item would end the cleanup of everyone in its act.
 	selectIsCleaningOthers = query(`SELECT EXISTS (SELECT FROM cleanup WHERE act_id = ANY ($1) AND user_id <> $2)`)
 
-	liftAppealedSanction = query(liftStaffMessagesWhere + `id = $1`)
+	liftAppealedSanction = query(liftStaffMessagesWhere + `user_id = $2 AND (id = $1 OR kind = 'timeout' AND act_ids <@ $3)`)
 )
 
 var errStillRemoving = protocol.Conflict(protocol.ReasonConflict, "Messages are still being removed. Try again in a few minutes")
@@ -74,7 +77,7 @@ type AppealedSanction struct {
 
 // AppealedSanction reads the sanction of an open appeal that a user sees.
 func (db *DB) AppealedSanction(ctx context.Context, q ReportQueue, appeal protocol.AnyID) (AppealedSanction, error) {
-	return readRowOrError(ctx, db, "read an appeal", errNoOpenReport, scanStruct[AppealedSanction], selectAppealedSanction,
+	return readRowOrError(ctx, db, "read an appeal", ErrNoOpenReport, scanStruct[AppealedSanction], selectAppealedSanction,
 		q.Viewer, q.Community, appeal)
 }
 
@@ -101,6 +104,7 @@ func (db *DB) ActionOfSanction(ctx context.Context, s AppealedSanction) (*Logged
 			b.Queue(releaseEmptiedItem, id)
 		}
 		queueList(b, &a.Items, scanStruct[ActionItem], selectItemsOfUser, s.Acts, s.User)
+		queueRowOrZero(b, &a.HasLostItems, selectHasLostItems, s.Acts)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return a, TranslateError(err, "find what a sanction has removed")
@@ -109,5 +113,5 @@ func (db *DB) ActionOfSanction(ctx context.Context, s AppealedSanction) (*Logged
 // LiftSanction tells a user that a sanction was taken back, unless lifting it has done that.
 func (db *DB) LiftSanction(ctx context.Context, s AppealedSanction) error {
 	defer db.wakeNotificationWorkers()
-	return db.exec(ctx, "lift a sanction", liftAppealedSanction, s.ID)
+	return db.exec(ctx, "lift a sanction", liftAppealedSanction, s.ID, s.User, s.Acts)
 }

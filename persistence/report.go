@@ -128,7 +128,8 @@ func deleteReportsExcept(column, stays string) string {
 	return query(`DELETE FROM report WHERE id = ANY (ARRAY (SELECT id FROM report WHERE ` + column + ` = $1 AND NOT (` + stays + `) LIMIT $2))`)
 }
 
-var errNoOpenReport = protocol.NotFound(protocol.ReasonReportNotFound, "Report not found, or already closed")
+// ErrNoOpenReport is the answer to a decision that comes too late.
+var ErrNoOpenReport = protocol.NotFound(protocol.ReasonReportNotFound, "Report not found, or already closed")
 
 // ReportFilter selects entries of a queue. The zero value selects the newest of all.
 type ReportFilter struct {
@@ -168,7 +169,7 @@ func (db *DB) CloseReports(ctx context.Context, lease Lease, q ReportQueue, ids 
 			q.Viewer, q.Community, ids, d.Status, d.At, d.Reply)
 		if err == nil && len(changes.Changed) == 0 {
 			err = refuseIf(ctx, tx, errLeftToOthers, selectIsLeftToOthers.forQueue(q), q.Viewer, q.Community, ids)
-			return cmp.Or(err, error(errNoOpenReport))
+			return cmp.Or(err, error(ErrNoOpenReport))
 		}
 		if err == nil {
 			_, err = tx.Exec(ctx, replyToComplaints, changes.Changed, q.Community, d.Reply, d.At)
@@ -188,7 +189,7 @@ type ReportTarget struct {
 // ReportedMessage returns the message of an open entry in the server's queue, for an admin who is about to delete it.
 func (db *DB) ReportedMessage(ctx context.Context, lease Lease, admin protocol.UserID, report protocol.AnyID) (m ReportTarget, err error) {
 	err = db.fencedTx(ctx, lease, "find reported message", func(tx pgx.Tx) error {
-		return replaceNoRows(tx.QueryRow(ctx, selectReportedMessage, admin, report).Scan(fieldPointers(&m)...), errNoOpenReport)
+		return replaceNoRows(tx.QueryRow(ctx, selectReportedMessage, admin, report).Scan(fieldPointers(&m)...), ErrNoOpenReport)
 	})
 	return m, err
 }

@@ -46,6 +46,9 @@ func (s *Service) grantAppeal(c command[protocol.GrantAppeal], g *protocol.Trash
 	u := &undoing{Service: s, grant: g, query: persistence.AuditQuery{Community: queue.Community, Reader: c.Caller}}
 	if sanction.IsInForce && lift.Op != nil { // first, so that nothing comes back if it's refused
 		if _, err := u.do(c, lift, a); err != nil {
+			if latest, readErr := s.cfg.DB.AppealedSanction(c, queue, c.Req.ReportID); refusalIn(err) != nil && !latest.IsInForce {
+				err = cmp.Or(readErr, error(persistence.ErrNoOpenReport)) // someone else was faster
+			}
 			return granted, err
 		}
 	}
@@ -63,7 +66,12 @@ func (s *Service) grantAppeal(c command[protocol.GrantAppeal], g *protocol.Trash
 	}
 	hasLeftTrash := sanction.IsInForce && (sanction.Kind == protocol.StaffBan || sanction.Kind == protocol.StaffKick) &&
 		!slices.ContainsFunc(a.Items, func(i persistence.ActionItem) bool { return i.Channel == nil })
-	granted.IsPartial = u.refusal != nil || len(u.groups) > 0 || hasLeftTrash
+	granted.IsPartial = state != protocol.UndoPossible && state != protocol.UndoGone || len(u.groups) > 0 || a.HasLostItems || hasLeftTrash
+	if sanction.Kind == protocol.StaffTimeout { // other acts can have more targets
+		if err := s.cfg.DB.MarkUndone(c, sanction.Acts...); err != nil {
+			return granted, err
+		}
+	}
 	if err := s.cfg.DB.LiftSanction(c, sanction); err != nil {
 		return granted, err
 	}

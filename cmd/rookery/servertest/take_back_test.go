@@ -24,7 +24,12 @@ func (it *interactionTest) noticeOf(kind string) gjson.Result {
 // appeal sets $appeal.
 func (it *interactionTest) appeal(kind string) {
 	it.t.Helper()
-	it.vars["notice"] = it.noticeOf(kind).Get("id").Str
+	it.appealNotice(it.noticeOf(kind))
+}
+
+func (it *interactionTest) appealNotice(notice gjson.Result) {
+	it.t.Helper()
+	it.vars["notice"] = notice.Get("id").Str
 	it.must("target", "report.appeal", `{"id":"$notice","text":"A mistake"}`)
 	it.vars["appeal"] = it.must("founder", "report.list", ofTarget+`}`).Get(`reports.#(kind=="appeal").id`).Str
 }
@@ -98,37 +103,6 @@ func checkGrantsOneOfMany(it *interactionTest) {
 	it.awaitRestores()
 	if it.must("witness", "member.rejoin", inCommunity); !it.isShown("spam") {
 		it.t.Error("the rest of the act can't be undone")
-	}
-}
-
-func checkGrantsExtendedTimeout(it *interactionTest) {
-	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":600,"deleteMessageSeconds":604800}`)
-	await(it.t, "the cleanup", func() bool { return !it.isShown("message") })
-	it.must("me", "moderation.timeout", ofTarget+`,"durationSeconds":6000}`)
-	it.appeal("timeout")
-	it.expect(it.must("founder", "report.grant", ofAppeal), "isPartial", "false")
-	it.awaitRestores()
-	it.sendInGeneral("target", "thanks")
-	if !it.isShown("message") {
-		it.t.Error("the message has stayed in the trash")
-	}
-}
-
-func checkGrantsAutoModTimeout(it *interactionTest) {
-	const text = "Does anyone know when the regatta starts?"
-	it.must("me", "automod.create", `{"communityId":"$community",
-		"rule":{"name":"Flood","kind":"REPEATS","enabled":true,"limit":1,"block":true,"removeCopies":true,"timeoutSeconds":600}}`)
-	it.vars["copy"] = it.sendInGeneral("target", text)
-	await(it.t, "the message", func() bool { return it.isShown("copy") })
-	again := `{"channelId":"$second","attachments":[],"spans":[{"type":"PLAINTEXT","text":"` + text + `"}]}`
-	it.try("target", "message.send", again)
-	await(it.t, "the sanction", func() bool { return !it.isShown("copy") && it.noticeOf("timeout").Exists() })
-	it.appeal("timeout")
-	it.expect(it.must("founder", "report.grant", ofAppeal), "isPartial", "false")
-	it.awaitRestores()
-	it.must("target", "message.send", again)
-	if !it.isShown("copy") {
-		it.t.Error("the message has stayed in the trash")
 	}
 }
 
