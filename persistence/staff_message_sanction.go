@@ -98,7 +98,7 @@ func queueSanctionMessages(ctx context.Context, q querier, b *pgx.Batch, act Mod
 			if p.Last.IsInForce { // it replaces that timeout, and can be appealed anew. A timeout has only one target
 				b.Queue(endStaffMessage, p.Last.ID, act.At)
 				text = cmp.Or(text, p.Last.Text)
-				acts = append(p.Last.Acts, id)
+				acts = slices.Concat(p.Last.Acts, acts)
 			}
 			told = append(told, p.User)
 		case p.IsMember:

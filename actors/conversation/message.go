@@ -104,7 +104,8 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	rows = append(rows, attachmentRows...)
 	if len(rows) > 0 {
 		s.replaceMessage(e, &edited, e.reactions)
-		e.everNamed = append(earlier, named...)
+		e.everNamed = earlier
+		e.everNamed = append(e.everNamed, named...)
 	}
 	out := turn.Outcome{
 		Reply: e.msg, Rows: rows, ReplyWhenStored: true, MessagesWhenStored: actions,
