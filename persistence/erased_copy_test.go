@@ -58,8 +58,8 @@ func TestMigrationCleansLogs(t *testing.T) {
 	m.exec(`WITH removal (channel, reason) AS (VALUES ($3::uuid, 'readable'), ($4::uuid, 'hidden'), ($3, 'ambiguous'), ($4, 'ambiguous')),
 		audited AS (INSERT INTO audit_entry (id, community_id, kind, source, actor_id, channel_id, was_private, reason)
 			SELECT gen_random_uuid(), $1, 'message.removeMany', 'USER', $2, channel, true, reason FROM removal)
-		INSERT INTO moderation_log (id, community_id, moderator_id, action, reason, audited)
-		SELECT gen_random_uuid(), $1, $2, 'DELETE_MESSAGE', reason, true FROM removal`,
+		INSERT INTO moderation_log (id, community_id, moderator_id, action, reason, audited, metadata)
+		SELECT gen_random_uuid(), $1, $2, 'DELETE_MESSAGE', reason, true, '{"messageCount": 2}' FROM removal`,
 		community, user, protocol.ChannelID{1}, protocol.ChannelID{2})
 	if err := m.db.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
