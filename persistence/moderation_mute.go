@@ -32,7 +32,8 @@ func newVoiceSanction(table string) *VoiceSanction {
 // ImposeVoiceSanction mutes or deafens a user. It returns act.ErrIfUnchanged if that is so already.
 func (db *DB) ImposeVoiceSanction(ctx context.Context, lease Lease, kind *VoiceSanction, act ModerationAct) error {
 	b := &pgx.Batch{}
-	queueChange(b, act.ErrIfUnchanged, kind.insert, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.At)
+	queueChange(b, act.ErrIfUnchanged, kind.insert,
+		protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.At)
 	return db.moderate(ctx, lease, act, b)
 }
 

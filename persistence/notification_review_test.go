@@ -128,8 +128,8 @@ func TestMentionEditedOut(t *testing.T) {
 	r.notifyAll()
 	r.review()
 	wantMentions("still mentioned", 1)
-	r.exec(`INSERT INTO notification (id, user_id, type, message_id, channel_id, author_id) VALUES (gen_random_uuid(), $1, 'THREAD_REPLY', $2, $3, $4)`,
-		r.me, m.ID, r.channel, r.user)
+	r.exec(`INSERT INTO notification (id, user_id, type, message_id, channel_id, author_id)
+		VALUES (gen_random_uuid(), $1, 'THREAD_REPLY', $2, $3, $4)`, r.me, m.ID, r.channel, r.user)
 	r.events()
 	edit(nil)
 	wantMentions("not mentioned any more", 0)

@@ -70,7 +70,8 @@ var (
 			` + describedExtra + `, ` + attachmentList + `, m.sent_at, m.id,
 			NULL::uuid, NULL::uuid, m.seq, a.id, a.avatar_file_id, NULL::text, false, ` + recipientColumns + `
 		FROM message m
-		CROSS JOIN LATERAL (SELECT id, community_id, name FROM channel c WHERE c.id = m.channel_id AND ` + defaultLevel + ` = 'all' OFFSET 0) AS c
+		CROSS JOIN LATERAL (SELECT id, community_id, name FROM channel c
+			WHERE c.id = m.channel_id AND ` + defaultLevel + ` = 'all' OFFSET 0) AS c
 		CROSS JOIN LATERAL ` + senderOf("m.author_id", "m.id") + ` AS a
 		JOIN membership member ON member.community_id = c.community_id
 		CROSS JOIN LATERAL (SELECT * FROM push_subscription

@@ -149,8 +149,10 @@ func (s *State) repeatNotifications(t turn.Turn) (out turn.Outcome) {
 		if t.Now-sent.at > repeatedPeriod {
 			continue
 		}
-		row := &persistence.NotifyRow{Notice: persistence.Notice{Message: sent.id, In: s.place, SentAt: sent.at}, Purpose: persistence.ForRepeat}
-		if e := s.byID[sent.id]; e != nil && !mentionsCrowd(e.msg) && !isAnnouncement(e.msg) && (e.msg.Extra == nil || !e.msg.Extra.Silent) {
+		row := &persistence.NotifyRow{Purpose: persistence.ForRepeat}
+		row.Notice = persistence.Notice{Message: sent.id, In: s.place, SentAt: sent.at}
+		e := s.byID[sent.id]
+		if e != nil && !mentionsCrowd(e.msg) && !isAnnouncement(e.msg) && (e.msg.Extra == nil || !e.msg.Extra.Silent) {
 			row.Notice = s.noticeOf(e.msg, rules.NamedIn(e.msg))
 			if e.msg.ParentMessageID == nil {
 				listeners = cmp.Or(listeners, s.listenersFor(t, e.msg))

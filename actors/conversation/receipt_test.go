@@ -69,7 +69,8 @@ func TestNotificationsOfSenders(t *testing.T) {
 		for _, kind := range []string{"DIRECT_MESSAGE", "THREAD_REPLY"} {
 			env.exec(t, `INSERT INTO notification
 				(id, user_id, type, message_id, channel_id, direct_message_group_id, author_id, parent_message_id)
-				SELECT gen_random_uuid(), u, $1, $2, $3, $4, $5, CASE $1::text WHEN 'THREAD_REPLY' THEN $2::uuid END FROM unnest($6::uuid[]) AS u`,
+				SELECT gen_random_uuid(), u, $1, $2, $3, $4, $5, CASE $1::text WHEN 'THREAD_REPLY' THEN $2::uuid END
+				FROM unnest($6::uuid[]) AS u`,
 				kind, first.ID, first.ChannelID, first.DirectMessageGroupID, first.AuthorID, env.users[1:])
 		}
 		conv.send(env.users[1], "yes")

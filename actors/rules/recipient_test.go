@@ -57,7 +57,8 @@ func TestNotification(t *testing.T) {
 		},
 		protocol.NoticeThreadReply: {
 			"thread follows", "thread follows muted", "thread follows muted @role", "thread follows channel=none",
-			"thread follows channel=none named", "thread follows no-everyone @everyone", "direct thread follows", "direct thread follows muted",
+			"thread follows channel=none named", "thread follows no-everyone @everyone",
+			"direct thread follows", "direct thread follows muted",
 		},
 		protocol.NoticeChannelMessage: {
 			"channel=all", "community=all", "account=all", "channel=all community=none", "channel=all no-everyone @everyone",
@@ -108,7 +109,8 @@ func TestNamedByEdit(t *testing.T) {
 		{name: "room for one more", earlier: make([]protocol.UserID, protocol.MaxSpans-1), want: []protocol.UserID{ada}},
 		{name: "no more room", earlier: make([]protocol.UserID, protocol.MaxSpans+1)},
 	} {
-		if got := rules.NamedByEdit(c.editor, &protocol.Message{Spans: spans, Extra: c.extra}, c.earlier, c.age); !slices.Equal(got, c.want) {
+		got := rules.NamedByEdit(c.editor, &protocol.Message{Spans: spans, Extra: c.extra}, c.earlier, c.age)
+		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
 		}
 	}

@@ -197,7 +197,8 @@ var (
 		column("reason", "text"), column("log_metadata", "jsonb").storedAs(`coalesce(i.log_metadata, 'null')`),
 		column("created_at", "timestamptz"), computed("act_id", "i.id"), computed("source", "'USER'"),
 		computed("changes", `audit_changes_of(i.log_metadata)`), computed("had_user", `i.kind NOT LIKE '%MESSAGE'`),
-		computed("channel_id", `(SELECT channel_id FROM message WHERE id = i.target_id)`), computed("was_private", `i.kind LIKE '%MESSAGE'`))
+		computed("channel_id", `(SELECT channel_id FROM message WHERE id = i.target_id)`),
+		computed("was_private", `i.kind LIKE '%MESSAGE'`))
 
 	Clips = newTable("replay_clip", nil,
 		reference("user_id", "app_user", mustExist), reference("file_id", "file", mustBeImported), reference("channel_id", "channel", mayBeMissing),

@@ -70,7 +70,8 @@ func isSwap(a *ast.AssignStmt) bool {
 	for i, value := range a.Rhs {
 		for node := range ast.Preorder(value) {
 			read, ok := node.(ast.Expr)
-			if ok && slices.ContainsFunc(a.Lhs[:i], func(target ast.Expr) bool { return types.ExprString(target) == types.ExprString(read) }) {
+			isRead := func(target ast.Expr) bool { return types.ExprString(target) == types.ExprString(read) }
+			if ok && slices.ContainsFunc(a.Lhs[:i], isRead) {
 				return true
 			}
 		}
