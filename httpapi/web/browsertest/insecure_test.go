@@ -54,7 +54,7 @@ func TestPlainHTTP(t *testing.T) {
 	bea.Go("/inbox")
 	mention(oskar, "bea", "it is ||a heron||")
 	bea.See("@bea it is •••")
-	bea.Until(`localStorage.getItem("alert")`)
+	bea.Until(`localStorage.getItem("notified")`)
 	bea.Screenshot("insecure-inbox")
 
 	oskar.Go("/settings/notifications")
