@@ -78,7 +78,8 @@ var (
 			WHERE user_id = member.user_id AND coalesce(id = ANY ($2::uuid[]), true) OFFSET 0) AS s
 		LEFT JOIN user_notification_settings t ON t.user_id = s.user_id
 		WHERE m.id = $1 AND m.deleted_at IS NULL
-			AND NOT ` + RowExists(`FROM read_receipt r WHERE r.user_id = s.user_id AND r.channel_id = c.id AND r.last_read_seq >= m.seq`) + `
+			AND NOT ` + RowExists(`FROM read_receipt r
+				WHERE r.user_id = s.user_id AND r.channel_id = c.id AND r.last_read_seq >= m.seq`) + `
 			AND ` + acceptsPushes("s.user_id", "c.community_id", "c.id", "NULL::uuid") + `
 			AND ($2::uuid[] IS NULL OR NOT ` + RowExists(`FROM message later WHERE later.channel_id = m.channel_id AND later.seq > m.seq
 				AND later.parent_message_id IS NULL AND later.deleted_at IS NULL AND later.extra IS NULL`) + `)`)
