@@ -184,7 +184,7 @@ func notifyOfMissed(ctx context.Context, tx pgx.Tx, user protocol.UserID) (store
 	err = readRecipients(ctx, tx, protocol.InChannel(missed[0].Channel), list, func(i int, r *rules.Recipient) {
 		m := &missed[i]
 		r.HasMentionedRole = m.MentionsRole
-		// Whoever wanted all messages then has been notified then.
+		// Users who wanted all messages were notified when it was sent.
 		result := rules.Notification(&rules.SentMessage{Author: m.Author, MentionsEveryone: m.MentionsEveryone}, r)
 		if result == protocol.NoticeUserMention && len(d.list) < protocol.MaxNotifications {
 			d.list = append(d.list, decision{Message: m.Message, User: user, Type: result, At: m.SentAt})

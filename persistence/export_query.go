@@ -115,7 +115,7 @@ var (
 	exportPushDevices = query(`
 		SELECT json_build_object('userAgent', user_agent, 'createdAt', ` + iso("created_at") + `)
 		FROM push_subscription WHERE user_id = $1 ORDER BY created_at, id`)
-	// The audit log's reason can be meant only for moderators, so the target gets the one that they were told, or an imported one.
+	// The audit log's reason can be meant only for moderators, so the target gets that of their staff message, or an imported one.
 	exportModeration = query(`
 		SELECT json_build_object('communityId', community_id, 'action', l.action,
 			'reason', CASE WHEN e.actor_id = $1 OR e.act_id = e.id THEN e.reason ELSE (

@@ -89,7 +89,7 @@ func queueSanctionMessages(ctx context.Context, q querier, b *pgx.Batch, act Mod
 	}
 	text := protocol.ValueOr(act.Reason, "")
 	acts := []protocol.AnyID{id}
-	var told, removed []protocol.UserID
+	var notified, removed []protocol.UserID
 	var changed, reused []protocol.AnyID
 	for _, p := range people {
 		switch {
@@ -100,20 +100,20 @@ func queueSanctionMessages(ctx context.Context, q querier, b *pgx.Batch, act Mod
 				text = cmp.Or(text, p.Last.Text)
 				acts = slices.Concat(p.Last.Acts, acts)
 			}
-			told = append(told, p.User)
+			notified = append(notified, p.User)
 		case p.IsMember:
-			told = append(told, p.User)
+			notified = append(notified, p.User)
 			removed = append(removed, p.User)
 		case kind != protocol.StaffBan: // only a ban affects someone who has left
 		case p.Last.IsInForce:
 			changed = append(changed, p.Last.ID)
 		case p.Last.ID.IsZero() || p.Last.IsAppealed: // an appeal quotes its message, which must stay as it is
-			told = append(told, p.User)
+			notified = append(notified, p.User)
 		default: // moderators must not be able to keep notifying someone who has left
 			reused = append(reused, p.Last.ID)
 		}
 	}
-	b.Queue(insertStaffMessages, told, act.Community, kind, text, act.At, until, acts)
+	b.Queue(insertStaffMessages, notified, act.Community, kind, text, act.At, until, acts)
 	b.Queue(recordEndOfMemberships, act.Community, removed, id)
 	if kind == protocol.StaffBan {
 		b.Queue(reuseStaffMessages, reused, text, act.At, until, acts)

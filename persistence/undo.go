@@ -18,7 +18,7 @@ type LoggedAction struct {
 	Items    []ActionItem
 
 	IsUsedSince    bool            // its channel, or a channel of its category, has a later message or is newer
-	HasLostItems   bool            // something that it has removed is deleted for good
+	HasLostItems   bool            // something that it has removed is permanently deleted
 	EarlierTimeout *EarlierTimeout // of the user, if the action is a timeout too
 }
 

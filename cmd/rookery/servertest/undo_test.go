@@ -299,7 +299,7 @@ func checkUndoReportsHiddenMessages(it *interactionTest) {
 	it.expectUndone("founder", 1, "")
 }
 
-// purgeCleanup sanctions the target with a cleanup, and deletes the messages of one channel for good.
+// purgeCleanup sanctions the target with a cleanup, and permanently deletes the messages of one channel.
 func (it *interactionTest) purgeCleanup(operation, fields string) {
 	it.must("me", operation, ofTarget+fields+withCleanup)
 	await(it.t, "the cleanup", func() bool { return !it.isShown("message") && !it.isShown("confided") })
