@@ -52,6 +52,7 @@ func TestEditingTheLastMessage(t *testing.T) {
 	bea.Press("Escape")
 
 	server.Kill()
+	bea.See("Can't reach the server.") // ↑ leaves a message alone that the server may have received
 	bea.Say("Never sent")
 	bea.Until(`document.querySelector("[data-outgoing] button")`)
 	bea.Press("ArrowUp")
