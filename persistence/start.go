@@ -74,7 +74,7 @@ var (
 		ORDER BY e.community_id IS DISTINCT FROM $9, e.starts_at, e.id` + limitTo(protocol.MaxStartEvents)
 
 	ownUnreadNotifications = `
-		SELECT id, type, channel_id, direct_message_group_id, parent_message_id FROM (
+		SELECT id, type, channel_id, direct_message_group_id, message_id, parent_message_id FROM (
 			SELECT * FROM notification WHERE user_id = $1 AND NOT read AND NOT dismissed
 			ORDER BY ` + keptFirst + limitTo(protocol.MaxNotifications) + `
 		) AS kept ORDER BY created_at DESC, id DESC`

@@ -118,12 +118,13 @@ type StartNotifications struct {
 	UnreadItems []UnreadNotification `json:"unreadItems"`
 }
 
-// UnreadNotification has the fields of a Notification that say where it counts.
+// UnreadNotification has the fields of a Notification that say where it counts, and its message.
 type UnreadNotification struct {
 	ID                   AnyID      `json:"id"`
 	Type                 string     `json:"type"`
 	ChannelID            *ChannelID `json:"channelId,omitempty"`
 	DirectMessageGroupID *GroupID   `json:"directMessageGroupId,omitempty"`
+	MessageID            *MessageID `json:"messageId,omitempty"`
 	ParentMessageID      *MessageID `json:"parentMessageId,omitempty"`
 }
 

@@ -2,6 +2,7 @@ package browsertest
 
 import (
 	"path"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -70,4 +71,57 @@ func TestRedNumbers(t *testing.T) {
 	phone.Screenshot("forum-mention")
 	phone.Click("Open thread")
 	expect("none")
+}
+
+func TestEarlierMention(t *testing.T) {
+	testenv.Part(t, "browser")
+	t.Parallel()
+	type object = map[string]any
+	type created struct{ ID string }
+	const bar = "An earlier message mentions you."
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
+	general := bea.PathOf("general")
+	oskarID := webtest.Ask[created](oskar, "GET", "/api/users/profile", nil).ID
+	post := func(text string) string {
+		return webtest.Ask[created](bea, "POST", "/api/messages", object{
+			"channelId": path.Base(general), "attachments": []string{}, "spans": []any{object{"type": "PLAINTEXT", "text": text}},
+		}).ID
+	}
+	addMention := func(id, text string) {
+		webtest.Ask[any](bea, "PATCH", "/api/messages/"+id, object{"spans": []any{
+			object{"type": "PLAINTEXT", "text": text}, object{"type": "USER_MENTION", "text": "@oskar", "userId": oskarID},
+		}})
+	}
+	expectJump := func(id string) {
+		t.Helper()
+		oskar.See(bar)
+		oskar.Screenshot("earlier-mention")
+		oskar.Click("Jump to message")
+		oskar.Until(`document.querySelector('[data-message="` + id + `"]').getBoundingClientRect().top > 0`)
+		oskar.SeeNot(bar)
+	}
+	oskar.Go(bea.PathOf("announcements"))
+	missed, watched := post("Who has the key?"), post("Who has the rope?")
+	for range 12 {
+		post(strings.Repeat("Tide\n", 8))
+	}
+	last := post("Who has the map?")
+	webtest.Ask[any](oskar, "POST", "/api/read-receipts/mark-read", object{"channelId": path.Base(general), "lastReadMessageId": last})
+
+	addMention(missed, "The key, ")
+	oskar.Until(`document.title.includes("(1)")`)
+	oskar.Open(general)
+	expectJump(missed)
+
+	oskar.Open(general + "/" + last)
+	oskar.See("Who has the map?")
+	addMention(watched, "The rope, ")
+	oskar.See(bar)
+	addMention(last, "The map, ") // in view, so it neither replaces the bar nor gets its own
+	oskar.See("The map, @oskar")
+	oskar.Until(`ask("GET", "/api/notifications/unread-count").then(({ count }) => count === 0)`)
+	expectJump(watched)
 }

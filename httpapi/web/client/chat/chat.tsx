@@ -30,7 +30,7 @@ import { isPublished, lacks } from "../state/permission";
 import { pathOf, positionInHistory, route } from "../state/route";
 import { staffOf } from "../state/staff";
 import { openMessage, openTimeline, returnTo, timelineOf } from "../state/timeline";
-import { endMarkedUnread, markRead } from "../state/unread";
+import { earlierMentionsIn, endMarkedUnread, markRead } from "../state/unread";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -38,11 +38,11 @@ import * as css from "./chat.module.css";
 import { DeleteMessage } from "./delete-message";
 import { Dock } from "./dock";
 import { keepFocusInChat } from "./keep-focus";
+import { EarlierMention, ThreadMention } from "./mention-bar";
 import { MessageList } from "./message-list";
 import { MessageTools } from "./message-tools";
 import { PanelButtons } from "./panel-buttons";
 import { Thread } from "./thread";
-import { ThreadMention } from "./thread-mention";
 import { Topic } from "./topic";
 import { Typing } from "./typing";
 import { Unavailable, whyUnavailable } from "./unavailable";
@@ -145,6 +145,9 @@ export function Chat({ where, communityId, messageId }: Props) {
           {!channel?.forum && (
             <div class={css.dock}>
               {threadMention && <ThreadMention parentId={threadMention} />}
+              {earlierMentionsIn(where.id).map((item) => (
+                <EarlierMention key={item.id} messages={messages} about={{ ...item, communityId }} />
+              ))}
               <Dock messages={messages} communityId={communityId} name={communityId ? `#${name}` : name} />
               <Typing id={where.id} />
             </div>

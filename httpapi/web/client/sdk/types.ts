@@ -9847,11 +9847,12 @@ export interface Unread {
   unreadCount: number;
 }
 
-/** Has the fields of a Notification that say where it counts. */
+/** Has the fields of a Notification that say where it counts, and its message. */
 export interface UnreadNotification {
   channelId?: string;
   directMessageGroupId?: string;
   id: string;
+  messageId?: string;
   parentMessageId?: string;
   type: string;
 }

@@ -11,7 +11,9 @@ import { route } from "./route";
 // The client keeps the unread notifications instead of their numbers. So an event can't count twice, and all badges agree.
 
 export type UnreadItem = Pick<UnreadNotification, "id" | "type"> &
-  Partial<Pick<NewNotification, "channelId" | "directMessageGroupId">> & { parentMessageId?: string | null };
+  Partial<Pick<NewNotification, "channelId" | "directMessageGroupId" | "messageId">> & {
+    parentMessageId?: string | null;
+  };
 
 const limit = 100;
 
@@ -98,9 +100,10 @@ export function isLookedAt({ id }: Pick<Conversation, "id">): boolean {
 export const isBeingRead = (notice: NewNotification) =>
   isLookedAt({ id: notice.channelId ?? notice.directMessageGroupId ?? "" });
 
-on("newNotification", ({ notificationId: id, type, channelId, directMessageGroupId, parentMessageId, transient }) => {
-  if (transient) return;
-  const added = { id, type, channelId, directMessageGroupId, parentMessageId };
+on("newNotification", (notice) => {
+  if (notice.transient) return;
+  const { notificationId: id, type, channelId, directMessageGroupId, messageId, parentMessageId } = notice;
+  const added = { id, type, channelId, directMessageGroupId, messageId, parentMessageId };
   unreadItems.change((items) => withinLimit([added, ...items.filter((item) => item.id !== id)]));
 });
 on("notificationRead", ({ notificationId }) =>

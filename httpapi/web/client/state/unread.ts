@@ -8,7 +8,7 @@ import { historyOf } from "./history";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";
-import { isForUser, mentionCounts, removeUnread, unreadItems, unreadItemsIn } from "./notification";
+import { isForUser, mentionCounts, removeUnread, type UnreadItem, unreadItems, unreadItemsIn } from "./notification";
 import { throttled } from "./throttle";
 
 // Events raise the counts. When an event may have lowered one, the client asks the server. TestMarksEqualFreshLoad checks
@@ -439,6 +439,16 @@ async function sendMark(mark: Mark) {
   reconcilePosition(where, receipt.lastReadMessageId);
 }
 
+/** The mentions that were marked as read later than their messages. If an edit has added one, the user may not have seen it. */
+const earlierMentions = signal<readonly UnreadItem[]>([]);
+
+export const earlierMentionsIn = (id: string) => earlierMentions.value.filter((item) => conversationOf(item).id === id);
+
+export function dismissEarlierMention(messageId?: string | null) {
+  earlierMentions.value = earlierMentions.peek().filter((item) => item.messageId !== messageId);
+}
+on("deleteMessage", ({ messageId }) => dismissEarlierMention(messageId));
+
 /** Marks everything up to a message as read, on all devices. Threads stay unread until they are opened. */
 export function markRead(where: Conversation, messageId: string) {
   const { id } = where;
@@ -446,6 +456,9 @@ export function markRead(where: Conversation, messageId: string) {
   const covered = untracked(() => unreadItemsIn(id)).filter((item) => !item.parentMessageId);
   const isCaughtUp = messages === 0 && !covered.some(isForUser);
   if (markedUnread === id || (lastRead === messageId && isCaughtUp)) return;
+  // IDs grow with time, except imported ones. After such a message, any mention may count as earlier.
+  const earlier = covered.filter((item) => isForUser(item) && item.messageId && lastRead && item.messageId <= lastRead);
+  if (earlier.length > 0) earlierMentions.value = [...earlierMentions.peek(), ...earlier];
   entryOf(id).value = { counted: 0, lastRead: messageId };
   removeUnread((item) => covered.includes(item));
   const mark = { where, messageId };

@@ -1256,6 +1256,7 @@ export type Texts = {
     "deleteKeepsReplies": string;
     "deleteUnpublishes": string;
     "deleteKeepsThread": string;
+    "mentionedEarlier": string;
     "mentionedInThread": string;
     "openThread": string;
     "replies": string;
