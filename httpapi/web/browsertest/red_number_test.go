@@ -83,11 +83,11 @@ func TestEarlierMention(t *testing.T) {
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
-	general := bea.PathOf("general")
+	channel := bea.PathOf("announcements") // not the one that is open, whose delayed read mark would clear the mention
 	oskarID := webtest.Ask[created](oskar, "GET", "/api/users/profile", nil).ID
 	post := func(text string) string {
 		return webtest.Ask[created](bea, "POST", "/api/messages", object{
-			"channelId": path.Base(general), "attachments": []string{}, "spans": []any{object{"type": "PLAINTEXT", "text": text}},
+			"channelId": path.Base(channel), "attachments": []string{}, "spans": []any{object{"type": "PLAINTEXT", "text": text}},
 		}).ID
 	}
 	addMention := func(id, text string) {
@@ -98,30 +98,29 @@ func TestEarlierMention(t *testing.T) {
 	expectJump := func(id string) {
 		t.Helper()
 		oskar.See(bar)
+		oskar.Until(`ask("GET", "/api/notifications/unread-count").then(({ count }) => count === 0)`)
 		oskar.Screenshot("earlier-mention")
 		oskar.Click("Jump to message")
 		oskar.Until(`document.querySelector('[data-message="` + id + `"]').getBoundingClientRect().top > 0`)
 		oskar.SeeNot(bar)
 	}
-	oskar.Go(bea.PathOf("announcements"))
 	missed, watched := post("Who has the key?"), post("Who has the rope?")
 	for range 12 {
 		post(strings.Repeat("Tide\n", 8))
 	}
 	last := post("Who has the map?")
-	webtest.Ask[any](oskar, "POST", "/api/read-receipts/mark-read", object{"channelId": path.Base(general), "lastReadMessageId": last})
+	webtest.Ask[any](oskar, "POST", "/api/read-receipts/mark-read", object{"channelId": path.Base(channel), "lastReadMessageId": last})
 
 	addMention(missed, "The key, ")
 	oskar.Until(`document.title.includes("(1)")`)
-	oskar.Open(general)
+	oskar.Open(channel)
 	expectJump(missed)
 
-	oskar.Open(general + "/" + last)
+	oskar.Open(channel + "/" + last)
 	oskar.See("Who has the map?")
 	addMention(watched, "The rope, ")
 	oskar.See(bar)
 	addMention(last, "The map, ") // in view, so it neither replaces the bar nor gets its own
 	oskar.See("The map, @oskar")
-	oskar.Until(`ask("GET", "/api/notifications/unread-count").then(({ count }) => count === 0)`)
 	expectJump(watched)
 }
