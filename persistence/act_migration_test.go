@@ -121,7 +121,7 @@ func TestSanctionsOfOlderReleaseGetTheirActs(t *testing.T) {
 			var export strings.Builder
 			err = db.ExportAccount(t.Context(), bob, func(string) (io.Writer, error) { return &export, nil })
 			if got := export.String(); err != nil || strings.Contains(got, "only for") || !strings.Contains(got, `"reason" : "ban"`) {
-				t.Errorf("the export of a banned user must have only the reason that they were told: %s, %v", got, err)
+				t.Errorf("the export of a banned user must have only the reason from their inbox: %s, %v", got, err)
 			}
 		})
 	}

@@ -1,5 +1,5 @@
 -- The entries of one deleted account share a value, so that they can be undone without those of other deleted accounts.
--- has_lost_items says that something which an act has removed was deleted for good.
+-- has_lost_items says that something which an act has removed was permanently deleted.
 
 -- +goose Up
 SET LOCAL lock_timeout = '500ms';
