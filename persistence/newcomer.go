@@ -22,13 +22,14 @@ var (
 )
 
 const (
-	newcomerRows = `SELECT n.user_id, n.joined_at, u.created_at, n.released, ` + reportedUntil + `
+	newcomerRows = `SELECT n.user_id, n.joined_at, u.created_at, n.released, n.answers, ` + reportedUntil + `
 		FROM newcomer n JOIN app_user u ON u.id = n.user_id`
 )
 
-// flooders ends a query for the users whose flood AutoMod has removed from the community $1, and whose alert is open.
+// flooders ends a query for the users with an open AutoMod report in the community $1 that says that their flood was removed, or that
+// they kept pushing against a sending limit.
 const flooders = `user_id FROM report WHERE community_id = $1 AND status = 'open' AND kind = 'automod'
-	AND automod ->> 'removedCopies' = 'true'`
+	AND 'true' IN (automod ->> 'removedCopies', automod ->> 'pushing')`
 
 // unbannedNewcomers are those of the community $1 at the time $2 who have joined since $3, or flooded the channels $4. (SELECT $1)
 // hides the community from the planner, which would read all bans for each newcomer if its statistics have none.
@@ -45,7 +46,10 @@ var (
 		INSERT INTO newcomer (community_id, user_id, joined_at)
 		SELECT community_id, user_id, joined_at FROM membership WHERE user_id = $1 AND community_id = coalesce($2, community_id)
 		ON CONFLICT (user_id, community_id) DO UPDATE SET joined_at = excluded.joined_at,
-			released = newcomer.released AND newcomer.joined_at = excluded.joined_at`)
+			released = newcomer.released AND newcomer.joined_at = excluded.joined_at,
+			answers = CASE WHEN newcomer.joined_at = excluded.joined_at THEN newcomer.answers ELSE 0 END`)
+
+	raiseAnswers = query(`UPDATE newcomer SET answers = $3 WHERE community_id = $1 AND user_id = $2 AND answers < $3`)
 
 	selectNewcomer  = query(newcomerRows + ` WHERE n.community_id = $1 AND n.user_id = $2`)
 	selectNewcomers = query(newcomerRows + ` JOIN membership m USING (community_id, user_id)
@@ -58,13 +62,17 @@ var (
 			WHERE report_id IN (SELECT id FROM report WHERE community_id = $1 AND user_id = ANY ($2)))
 		UPDATE newcomer SET released = true WHERE community_id = $1 AND user_id = ANY ($2)`)
 
+	// releaseClaimant makes the user $2 no newcomer where the placeholder $1 is a member, even if they have joined before the claim.
+	releaseClaimant = query(`
+		UPDATE newcomer SET released = true WHERE user_id = $2 AND community_id IN (SELECT community_id FROM membership WHERE user_id = $1)`)
+
 	sweepNewcomers = query(`
 		DELETE FROM newcomer WHERE (user_id, community_id) IN (
 			SELECT user_id, community_id FROM newcomer WHERE joined_at < $1 LIMIT $2 FOR UPDATE SKIP LOCKED)`)
 
 	countNewcomers = query(`SELECT count(*) ` + unbannedNewcomers)
 
-	// selectNewcomerReview looks at the messages and thread names in the channels $4. The text of a removed flood comes first.
+	// selectNewcomerReview looks at the messages and thread names in the channels $4. The text of a flood comes first.
 	selectNewcomerReview = query(`
 		SELECT ` + publicUserColumns + `, u.created_at, n.joined_at,
 			NOT EXISTS (SELECT FROM membership WHERE community_id = $1 AND user_id = u.id), ` + isTrusted + `,
@@ -91,12 +99,19 @@ type Newcomer struct {
 	JoinedAt         protocol.Instant
 	AccountCreatedAt protocol.Instant
 	Released         bool
+	Answers          int              // how many established members have answered them
 	ReportedUntil    protocol.Instant // the end of the hold that reports have caused; may be in the past
 }
 
 // ReleaseNewcomers exempts members from holds.
 func (db *DB) ReleaseNewcomers(ctx context.Context, lease Lease, community protocol.CommunityID, users []protocol.UserID) error {
 	return db.fencedExec(ctx, lease, "release newcomers", releaseNewcomers, community, users)
+}
+
+// StoreAnswers sets Newcomer.Answers, but never lowers it.
+func (db *DB) StoreAnswers(ctx context.Context, community protocol.CommunityID, user protocol.UserID, answers int) error {
+	_, err := db.pool.Exec(ctx, raiseAnswers, community, user, answers)
+	return TranslateError(err, "store the answers to a newcomer")
 }
 
 // ReviewNewcomers reads a page of the answer to protocol.ReviewNewcomers.

@@ -209,6 +209,7 @@ func (m *BegunMerge) store(ctx context.Context, tx pgx.Tx, b *pgx.Batch, now pro
 	if err != nil {
 		return err
 	}
+	b.Queue(releaseClaimant, m.Placeholder, m.Into)
 	b.Queue(moveMemberships, m.Placeholder, m.Into, now)
 	b.Queue(moveRoles, m.Placeholder, m.Into)
 	b.Queue(moveOwnership, m.Placeholder, m.Into)

@@ -156,6 +156,9 @@ func TestRegisterByClaim(t *testing.T) {
 	if n := s.count(`SELECT count(*) FROM link_event WHERE user_id = $1 AND type = 'CLAIM_USED' AND creator_id = $2`, s.ghost, s.ada); n != 1 {
 		t.Errorf("%d events of the link's use, want 1", n)
 	}
+	if s.count(`SELECT count(*) FROM newcomer WHERE user_id = $1`, s.ghost) != 0 {
+		t.Error("an imported member has become a newcomer")
+	}
 	person.ID, person.Username, person.PasswordHash = protocol.UserID{8}, "thief", "other"
 	_, err = s.db.RegisterUser(t.Context(), s.instance, person)
 	expectStatus(t, "a used link", err, http.StatusNotFound)
@@ -174,6 +177,7 @@ func TestMergePlaceholder(t *testing.T) {
 		s.join(s.ghost, c)
 	}
 	s.join(bob, second)
+	run(t, s.db, `INSERT INTO newcomer (community_id, user_id, joined_at) VALUES ($1, $2, now())`, second.Community.ID, bob)
 	run(t, s.db, `INSERT INTO community_ban (id, community_id, user_id) VALUES (gen_random_uuid(), $1, $2)`, banned.Community.ID, bob)
 	run(t, s.db, `INSERT INTO message (id, channel_id, seq, author_id, pinned, pinned_by, search_text, spans)
 		SELECT gen_random_uuid(), $1, n, $2, true, $2, '@ghost', ('[{"id":null,"text":"@ghost","userId":"' || $2::uuid || '"}]')::json FROM generate_series(1, 3) AS n`,
@@ -224,6 +228,7 @@ func TestMergePlaceholder(t *testing.T) {
 		`SELECT count(*) FROM message_mention WHERE user_id = $1`:                                                                      3,
 		`SELECT count(*) FROM message_reaction WHERE user_id = $1`:                                                                     3,
 		`SELECT count(*) FROM membership WHERE user_id = $1`:                                                                           2, // not where bob is banned
+		`SELECT count(*) FROM newcomer WHERE user_id = $1 AND NOT released`:                                                            0,
 		`SELECT count(*) FROM direct_message_group_member WHERE user_id = $1`:                                                          2,
 		`SELECT count(*) FROM direct_message_group WHERE pair_low = $1 OR pair_high = $1`:                                              2, // with ada, and the old one with eve
 		`SELECT count(*) FROM app_user WHERE merging_into = $1 AND placeholder AND NOT banned`:                                         1,

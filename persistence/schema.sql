@@ -1461,6 +1461,7 @@ CREATE TABLE newcomer (
     user_id uuid NOT NULL,
     joined_at timestamp(3) with time zone NOT NULL,
     released boolean NOT NULL DEFAULT false,
+    answers integer NOT NULL DEFAULT 0,
     PRIMARY KEY (user_id, community_id),
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
     FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE

@@ -189,6 +189,9 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	s.roster.put(user, ids)
 	s.setInstanceOwner(user, rows.IsInstanceOwner)
 	s.recordPending(user, rows.Membership.Pending)
+	if rows.Newcomer != nil && rows.Newcomer.Released { // possibly by claiming a placeholder
+		s.newcomers[user] = *rows.Newcomer
+	}
 	renamed := s.changeNickname(user, protocol.ValueOr(rows.Membership.Nickname, ""))
 	ownership := slices.Concat(s.regainOwnership(user, rows), s.endLostOwnership(user))
 	for _, members := range s.privateMembers {

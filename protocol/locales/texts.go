@@ -902,16 +902,16 @@ type Template struct{ l *Language }
 
 func (l *Language) Template() Template { return Template{l} }
 
+func (w Template) AutoModAllowance() string {
+	return w.l.text("template.autoMod.allowance")
+}
+
 func (w Template) AutoModMentionSpam() string {
 	return w.l.text("template.autoMod.mentionSpam")
 }
 
 func (w Template) AutoModNewAccounts() string {
 	return w.l.text("template.autoMod.newAccounts")
-}
-
-func (w Template) AutoModRepeats() string {
-	return w.l.text("template.autoMod.repeats")
 }
 
 func (w Template) CategoryBoard() string {

@@ -21,10 +21,14 @@ import (
 
 // rewrittenByMigrations names the tables that may lose rows, and the columns whose values may change, each with the reason.
 var rewrittenByMigrations = map[string]string{
-	"community.rooms_version":         "no release since 1.0.0 reads it",
-	"instance_settings.vapid_subject": "push services refused the default of the first release",
-	"moderation_log.audited":          "the audit log now has every entry",
-	"trash_row.content":               "a kicked member's place in a private channel gains follows_roles",
+	"automod_rule.settings":             "sending limits replace the default rule on repeated messages",
+	"raid_protection.join_threshold":    "the default has changed",
+	"raid_protection.message_threshold": "the default has changed",
+	"raid_protection.hold_newcomers":    "the default has changed",
+	"community.rooms_version":           "no release since 1.0.0 reads it",
+	"instance_settings.vapid_subject":   "push services refused the default of the first release",
+	"moderation_log.audited":            "the audit log now has every entry",
+	"trash_row.content":                 "a kicked member's place in a private channel gains follows_roles",
 }
 
 // TestReleasedRows migrates the database of each release. Every row must keep every value, and every list all its items.

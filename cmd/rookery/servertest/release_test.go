@@ -206,7 +206,7 @@ var changingValues = regexp.MustCompile(strings.Join([]string{
 	`^/api/latest-messages\.at `,
 	`^/api/storage/instance\.server\.`, `^/api/(start\.(serverTime|version)|instance/console|instance/nodes).*, was `,
 	`^READY\.session_id is "`, `\.(tokenUsedAt|lastSeen) is "`, `/newcomers\?.*\.since is "`,
-	// Each start repeats the alert of a current raid.
+	// Each start repeats the report of a current raid.
 	`^/api/reports/community/.*=open\.reports\[\]\.(updatedAt is "|count is (4, was 3|5, was 4))`,
 	// The release found strangers too.
 	`^/api/users/search\?communityId=.* is another list`,
@@ -214,6 +214,8 @@ var changingValues = regexp.MustCompile(strings.Join([]string{
 	`\.hasThumbnail is true, was false`, `/thumbnail\.(errorCode is "FILE_NOT_FOUND"|message is "File not found")`,
 	// The release didn't count the entry about a raider, which only its moderation log had.
 	`^/api/retention/preview/server.*\.logEntries\.count is 185, was 184`,
+	// Sending limits have replaced the default rule on repeated messages.
+	`/rules\[\]\.((limit|skipShort|removeCopies|timeoutSeconds) is missing|name is "Sending limits"|kind is "ALLOWANCE")`,
 	// These contain times that shiftTimes can't reach.
 	`audit.*\.continuationToken is "`, `\.interaction(_metadata)?\.id is "\d+"`,
 }, "|"))
