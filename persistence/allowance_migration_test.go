@@ -82,7 +82,8 @@ func TestMigrationReplacesDefaultRepeatRule(t *testing.T) {
 	db := newDatabaseBeforeAllowance(t)
 	for _, c := range cases {
 		run(t, db, `WITH c AS (
-				INSERT INTO community (id, name, audience, language) VALUES (gen_random_uuid(), $1, nullif($2, ''), nullif($3, '')) RETURNING id)
+				INSERT INTO community (id, name, audience, language)
+				VALUES (gen_random_uuid(), $1, nullif($2, ''), nullif($3, '')) RETURNING id)
 			INSERT INTO automod_rule (id, community_id, settings, created_at)
 			SELECT gen_random_uuid(), c.id, value, 'epoch'::timestamptz + make_interval(secs => ordinality)
 			FROM c, jsonb_array_elements($4) WITH ORDINALITY`, c.name, c.audience, c.language, c.stored)

@@ -61,7 +61,7 @@ type DB struct {
 	dataKey     []byte                                                              // set by UnlockSecrets
 	addEmailJob atomic.Pointer[func(context.Context, pgx.Tx, protocol.AnyID) error] // set by EnableEmail
 
-	announceContactAlert atomic.Pointer[func(*protocol.AnnounceReports)] // set by LimitFirstContacts
+	announceContactReports atomic.Pointer[func(*protocol.AnnounceReports)] // set by LimitFirstContacts
 
 	// Every client needs these values when it connects. A batcher reads a value for many callers with one statement.
 	accounts          batched[accountAt, AccountState]

@@ -206,7 +206,7 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 		}
 		return db.chargeNewGroup(ctx, tx, n)
 	})
-	return id, db.alertIfOverBudget(ctx, n.Creator, TranslateError(err, "open direct message group"))
+	return id, db.reportIfOverBudget(ctx, n.Creator, TranslateError(err, "open direct message group"))
 }
 
 // newMembershipIDs returns a new ID for each user's membership. The IDs ascend, so sorting by ID keeps the users' order.
@@ -258,7 +258,7 @@ func (db *DB) AddToGroup(ctx context.Context, lease Lease, id protocol.GroupID, 
 		if err := db.lockNewMembers(ctx, tx, adder, users); err != nil {
 			return err
 		}
-		if err := db.chargeFirstContacts(ctx, tx, adder, users...); err != nil {
+		if err := db.chargeGroupAddition(ctx, tx, &id, adder, users); err != nil {
 			return err
 		}
 		if _, err := tx.Exec(ctx, insertGroupMembers, id, users, at, newMembershipIDs(users)); err != nil {
@@ -267,7 +267,7 @@ func (db *DB) AddToGroup(ctx context.Context, lease Lease, id protocol.GroupID, 
 		changes, err = recordMemberChange(ctx, tx, id, adder, users)
 		return err
 	})
-	return changes, db.alertIfOverBudget(ctx, adder, err)
+	return changes, db.reportIfOverBudget(ctx, adder, err)
 }
 
 // UpdateGroup stores the new name and picture of a group. A new picture must be user's upload of a group avatar.

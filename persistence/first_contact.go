@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"strconv"
 
 	"github.com/jackc/pgx/v5"
 
@@ -74,14 +73,16 @@ var (
 			AND NOT ` + RowExists(`FROM app_user acting WHERE acting.id = $1 AND acting.bot AND `+shareCommunity("recipient", "acting")) + `
 		ON CONFLICT (sender_id, recipient_id) DO UPDATE SET contacted_at = now() WHERE c.contacted_at <= now() - interval '24 hours'`)
 
-	selectExceedsContactBudget = query(`
-		SELECT (SELECT count(*) ` + unansweredContacts + `) > ceil(s.first_contacts_per_day / CASE
-			WHEN sender.created_at > now() - interval '24 hours' THEN ` + strconv.Itoa(protocol.NewAccountDivisor) + `.0 ELSE 1 END)
-		FROM app_user sender, instance_settings s WHERE sender.id = ` + chargedUser)
+	selectContactBudget = query(`
+		SELECT contacts.*, coalesce(s.first_contacts_per_day, 0), sender.created_at > now() - interval '24 hours'
+		FROM app_user sender, instance_settings s, LATERAL (
+			SELECT count(*), count(*) FILTER (WHERE recipient.id IN (SELECT user_id FROM direct_message_group_member WHERE group_id = $2))
+			` + unansweredContacts + `) AS contacts
+		WHERE sender.id = ` + chargedUser)
 
-	// putContactAlerts adds one alert a day to the server's queue. The sender's community with most of the recipients gets one too,
+	// putContactReports adds one entry a day to the server's queue. The sender's community with most of the recipients gets one too,
 	// because its moderators can act with a timeout. They must not close that of the admins, who alone can remove the DMs.
-	putContactAlerts = query(`
+	putContactReports = query(`
 		INSERT INTO report (id, kind, subject, community_id, on_server, user_id, count, created_at, updated_at, details)
 		SELECT queue.id, 'contacts', concat_ws(' ', 'contacts', sender.id, queue.community_id), queue.community_id,
 			queue.community_id IS NULL, sender.id, 1, now(), now(), jsonb_build_object('contacts', jsonb_build_object(
@@ -146,12 +147,12 @@ var restrictionErrors = map[string]error{
 	"hold": protocol.ErrDMWhileHeld, "timeout": protocol.ErrDMWhileTimedOut, "rules": protocol.ErrDMBeforeRules,
 }
 
-// LimitFirstContacts makes this process apply the budget for first contacts. announce gets new alerts, and must not block.
+// LimitFirstContacts makes this process apply the budget for first contacts. announce gets new reports, and must not block.
 func (db *DB) LimitFirstContacts(announce func(*protocol.AnnounceReports)) {
-	db.announceContactAlert.Store(&announce)
+	db.announceContactReports.Store(&announce)
 }
 
-func (db *DB) limitsFirstContacts() bool { return db.announceContactAlert.Load() != nil }
+func (db *DB) limitsFirstContacts() bool { return db.announceContactReports.Load() != nil }
 
 // checkRestrictions returns an error if a community keeps the sender from one of the users.
 func (db *DB) checkRestrictions(ctx context.Context, tx pgx.Tx, sender protocol.UserID, users ...protocol.UserID) error {
@@ -162,9 +163,36 @@ func (db *DB) checkRestrictions(ctx context.Context, tx pgx.Tx, sender protocol.
 	return restrictionErrors[*cause]
 }
 
+// contactBudget is the state of a sender's first contacts.
+type contactBudget struct {
+	Unanswered   int
+	InGroup      int // those of them who are in the group DM to which the sender is adding people
+	PerDay       int
+	IsNewAccount bool
+}
+
+func (b contactBudget) limit() int {
+	if b.IsNewAccount {
+		return (b.PerDay + protocol.NewAccountDivisor - 1) / protocol.NewAccountDivisor
+	}
+	return b.PerDay
+}
+
+// allows reports whether the sender may keep the contacts that a request has just added. One group DM can take a new account past
+// its limit, whether its members are added at once or one by one.
+func (b contactBudget) allows(added int) bool {
+	return b.Unanswered-added-b.InGroup < b.limit() && b.Unanswered <= b.PerDay
+}
+
 // chargeFirstContacts counts the strangers among the users, or returns ErrFirstContactLimit. Pass the transaction's error to
-// alertIfOverBudget.
+// reportIfOverBudget.
 func (db *DB) chargeFirstContacts(ctx context.Context, tx pgx.Tx, sender protocol.UserID, users ...protocol.UserID) error {
+	return db.chargeGroupAddition(ctx, tx, nil /* group */, sender, users)
+}
+
+// chargeGroupAddition is chargeFirstContacts for users who are about to be added to a group DM.
+func (db *DB) chargeGroupAddition(ctx context.Context, tx pgx.Tx, group *protocol.GroupID, sender protocol.UserID,
+	users []protocol.UserID) error {
 	if !db.limitsFirstContacts() {
 		return nil
 	}
@@ -175,7 +203,11 @@ func (db *DB) chargeFirstContacts(ctx context.Context, tx pgx.Tx, sender protoco
 	if err != nil || added.RowsAffected() == 0 {
 		return err
 	}
-	return refuseIf(ctx, tx, protocol.ErrFirstContactLimit, selectExceedsContactBudget, sender)
+	budget, err := firstRowOrNil(ctx, tx, scanStruct[contactBudget], selectContactBudget, sender, group)
+	if budget == nil || budget.allows(int(added.RowsAffected())) {
+		return err
+	}
+	return protocol.ErrFirstContactLimit
 }
 
 // chargeNewGroup charges its creator, unless that can wait for the first message.
@@ -200,7 +232,7 @@ func (db *DB) CountFirstMessage(ctx context.Context, group protocol.GroupID, sen
 		}
 		return db.chargeFirstContacts(ctx, tx, sender, members...)
 	})
-	return db.alertIfOverBudget(ctx, sender, TranslateError(err, "count a first message"))
+	return db.reportIfOverBudget(ctx, sender, TranslateError(err, "count a first message"))
 }
 
 // admitAddition checks and charges the addition of a member, which older releases allowed even during a hold.
@@ -214,17 +246,22 @@ func (db *DB) admitAddition(ctx context.Context, tx pgx.Tx, adder, member protoc
 	return db.chargeFirstContacts(ctx, tx, adder, member)
 }
 
-// alertIfOverBudget returns refusal. The alert can't be part of the refused transaction, which is rolled back.
-func (db *DB) alertIfOverBudget(ctx context.Context, sender protocol.UserID, refusal error) error {
+// reportIfOverBudget returns refusal, and reports a sender who had already reached their limit. That can't be part of the refused
+// transaction, which is rolled back.
+func (db *DB) reportIfOverBudget(ctx context.Context, sender protocol.UserID, refusal error) error {
 	if !protocol.HasReason(refusal, protocol.ReasonFirstContactLimit) {
 		return refusal
 	}
-	opened, err := listRows(ctx, db, "alert to first contacts", pgx.RowTo[protocol.AnyID], putContactAlerts,
-		sender, protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID]())
+	var opened []protocol.AnyID
+	budget, err := readRowOrZero(ctx, db, "count first contacts", scanStruct[contactBudget], selectContactBudget, sender, nil /* group */)
+	if err == nil && budget.Unanswered >= budget.limit() {
+		opened, err = listRows(ctx, db, "report first contacts", pgx.RowTo[protocol.AnyID], putContactReports,
+			sender, protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID]())
+	}
 	if err != nil {
-		db.log.Warn("a user has reached the limit of first contacts, but the alert was not stored", "user", sender, "error", err)
+		db.log.Warn("a user has reached the limit of first contacts, but the report was not stored", "user", sender, "error", err)
 	} else if len(opened) > 0 {
-		(*db.announceContactAlert.Load())(&protocol.AnnounceReports{Opened: opened})
+		(*db.announceContactReports.Load())(&protocol.AnnounceReports{Opened: opened})
 	}
 	return refusal
 }

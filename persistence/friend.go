@@ -138,7 +138,7 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		_, err = tx.Exec(ctx, acceptFriendship, f.ID)
 		return err
 	})
-	return f, db.alertIfOverBudget(ctx, f.UserAID, TranslateError(err, "request friend"))
+	return f, db.reportIfOverBudget(ctx, f.UserAID, TranslateError(err, "request friend"))
 }
 
 // WantsFriendRequestNotifications returns a user's setting friendRequestNotifications, which is on by default.

@@ -161,7 +161,7 @@ func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (added Ad
 		added, err = db.addMember(ctx, tx, n)
 		return err
 	})
-	return added, db.alertIfOverBudget(ctx, n.AddedBy, err)
+	return added, db.reportIfOverBudget(ctx, n.AddedBy, err)
 }
 
 func (db *DB) addMember(ctx context.Context, tx pgx.Tx, n NewMember) (added AddedMember, err error) {

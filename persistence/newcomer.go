@@ -64,7 +64,8 @@ var (
 
 	// releaseClaimant makes the user $2 no newcomer where the placeholder $1 is a member, even if they have joined before the claim.
 	releaseClaimant = query(`
-		UPDATE newcomer SET released = true WHERE user_id = $2 AND community_id IN (SELECT community_id FROM membership WHERE user_id = $1)`)
+		UPDATE newcomer SET released = true
+		WHERE user_id = $2 AND community_id IN (SELECT community_id FROM membership WHERE user_id = $1)`)
 
 	sweepNewcomers = query(`
 		DELETE FROM newcomer WHERE (user_id, community_id) IN (

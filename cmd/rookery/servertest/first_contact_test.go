@@ -124,7 +124,7 @@ func (s *openServer) befriend(from, to account) answer {
 	return s.try(from, "friend.request", `{"userId":%q}`, to.id)
 }
 
-func (s *openServer) alertsAbout(a account) (onServer, inCommunity int64) {
+func (s *openServer) reportsAbout(a account) (onServer, inCommunity int64) {
 	s.t.Helper()
 	const contacts = `reports.#(kind=="contacts")#|#`
 	return s.must(s.owner, "report.listOnServer", `{"userId":%q}`, a.id).Get(contacts).Int(),
@@ -158,7 +158,8 @@ func TestFirstContacts(t *testing.T) {
 	}
 	s.expect("a DM", s.dm(sender, people[0], "hi"), allowed)
 	s.expect("a friend request to the same user", s.befriend(sender, people[0]), allowed)
-	group := s.must(sender, "dm.create", `{"userIds":[%q,%q]}`, people[1].id, people[2].id).Get("id").Str
+	s.must(sender, "dm.create", `{"userIds":[%q,%q]}`, people[1].id, people[2].id)
+	group := s.must(people[6], "dm.create", `{"userIds":[%q,%q]}`, sender.id, people[7].id).Get("id").Str
 	request := s.must(sender, "friend.request", `{"userId":%q}`, people[3].id).Get("id").Str
 	s.expect("adding to a community", add(people[4]), allowed)
 	s.must(sender, "friend.cancel", `{"id":%q}`, request)
@@ -170,13 +171,13 @@ func TestFirstContacts(t *testing.T) {
 	} {
 		s.expect(what+" beyond the limit", got, overLimit)
 	}
-	if onServer, inCommunity := s.alertsAbout(sender); onServer != 1 || inCommunity != 1 {
-		t.Errorf("%d alerts on the server and %d in the community, want one in each", onServer, inCommunity)
+	if onServer, inCommunity := s.reportsAbout(sender); onServer != 1 || inCommunity != 1 {
+		t.Errorf("%d reports on the server and %d in the community, want one in each", onServer, inCommunity)
 	}
-	alert := s.must(s.owner, "report.list", `{"communityId":%q,"userId":%q}`, s.community, sender.id).Get("reports.0.id").Str
-	s.must(s.owner, "report.close", `{"communityId":%q,"reportIds":[%q],"status":"dismissed"}`, s.community, alert)
+	report := s.must(s.owner, "report.list", `{"communityId":%q,"userId":%q}`, s.community, sender.id).Get("reports.0.id").Str
+	s.must(s.owner, "report.close", `{"communityId":%q,"reportIds":[%q],"status":"dismissed"}`, s.community, report)
 	if s.must(s.owner, "report.listOnServer", `{"status":"open"}`).Get("reports.#").Int() != 1 {
-		t.Error("a moderator has closed the alert of the server's admins")
+		t.Error("a moderator has closed the report of the server's admins")
 	}
 	s.expect("a second message", s.dm(sender, people[0], "hello?"), allowed)
 	s.expect("a stranger's DM", s.dm(people[6], sender, "welcome"), allowed)
