@@ -6,7 +6,8 @@ const (
 	AutoModLinks       = "LINKS"        // has a link to one of Sites, or any link if there are none
 	AutoModInvites     = "INVITES"      // has an invite to a chat
 	AutoModMentions    = "MENTIONS"     // mentions more than Limit users, roles and groups
-	AutoModRepeats     = "REPEATS"      // floods: see AutoModSettings.Limit
+	AutoModRepeats     = "REPEATS"      // the same text or link too often: see AutoModSettings.Limit
+	AutoModAllowance   = "ALLOWANCE"    // asks members to wait if they send more than their time and standing in the community allow
 	AutoModNewAccounts = "NEW_ACCOUNTS" // any message; AccountAgeHours says whose
 )
 
@@ -21,7 +22,7 @@ const (
 // AutoModSettings are what a rule catches and what happens then. Fields that the kind doesn't use are dropped.
 type AutoModSettings struct {
 	Name    string `json:"name" required:"true"`
-	Kind    string `json:"kind" required:"true" enum:"WORDS,LINKS,INVITES,MENTIONS,REPEATS,NEW_ACCOUNTS"`
+	Kind    string `json:"kind" required:"true" enum:"WORDS,LINKS,INVITES,MENTIONS,REPEATS,NEW_ACCOUNTS,ALLOWANCE"`
 	Enabled bool   `json:"enabled"` // absent: the rule is off
 
 	Words    []string `json:"words,omitempty"`    // whole words or phrases; a * at either end lets the word continue there
@@ -30,12 +31,13 @@ type AutoModSettings struct {
 	Allowed  []string `json:"allowed,omitempty"`  // exceptions: words, or sites for LINKS and INVITES
 
 	// Limit is the most mentions that MENTIONS allows, or channels within a minute that REPEATS allows for one text, file or link. REPEATS
-	// also allows three times as many copies anywhere, and messages that notify people who don't answer. Both kinds need it.
+	// also allows three times as many copies anywhere. Both kinds need it.
 	Limit int `json:"limit,omitempty"`
 
-	SkipShort    bool `json:"skipShort,omitempty"`    // REPEATS is lenient with texts under MinSpamLetters letters without a link or file
+	SkipShort    bool `json:"skipShort,omitempty"`    // REPEATS ignores texts under MinSpamLetters letters without a link or file
 	RemoveCopies bool `json:"removeCopies,omitempty"` // REPEATS with Block moves the earlier copies to the trash; needs DELETE_ANY_MESSAGE
 
+	// ALLOWANCE always blocks, and has no explanation. It alerts or times out only if someone keeps trying before their wait is over.
 	Block          bool   `json:"block,omitempty"`       // a rule needs Block, Alert or TimeoutSeconds
 	Explanation    string `json:"explanation,omitempty"` // for the sender of a blocked message
 	Alert          bool   `json:"alert,omitempty"`
@@ -81,7 +83,7 @@ type DeleteAutoModRule struct {
 }
 
 // TryAutoModRule returns what an AutoMod rule would have caught, without changing anything. It checks the newest messages of the
-// channels that the caller can read.
+// channels that the caller can read. A rule of the kind ALLOWANCE can't be tried.
 type TryAutoModRule struct {
 	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Rule        AutoModSettings `json:"rule" rule:"object"`
@@ -136,6 +138,11 @@ var (
 	ReasonAutoModBlocked      = defineReason("AUTOMOD_BLOCKED")
 	ReasonAutoModRuleNotFound = defineReason("AUTOMOD_RULE_NOT_FOUND")
 	ReasonTooManyAutoModRules = defineReason("TOO_MANY_AUTOMOD_RULES")
+
+	// A rule of the kind AutoModAllowance refuses with these and CodeSlowMode.
+	ReasonSendingTooFast   = defineReason("SENDING_TOO_FAST")
+	ReasonTooManyLinks     = defineReason("TOO_MANY_LINKS")
+	ReasonRepeatedTooOften = defineReason("REPEATED_TOO_OFTEN")
 )
 
 // AutoModBlock says why AutoMod has blocked something. It doesn't reveal what matched.

@@ -11,7 +11,7 @@ const (
 const MaxAcquaintedMembers = 100
 
 // ChooseAudience says who a community is for, and sets its guards to match. KNOWN turns off raid detection, new holds, approval and the
-// rules on repeats. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each
+// rules on volume. OPEN turns on all but approval, and APPROVAL all but raid detection; both add missing AutoMod rules. Each
 // choice turns off the verification level. The settings can still be changed one by one.
 type ChooseAudience struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
@@ -22,8 +22,8 @@ type ChooseAudience struct {
 const (
 	GuardMentions    = "MENTIONS"     // a rule on mention spam
 	GuardNewMentions = "NEW_MENTIONS" // a stricter one for new accounts
-	GuardRepeats     = "REPEATS"      // a rule on repeated messages
-	GuardRaids       = "RAIDS"        // the detection of raids, with a hold
+	GuardRepeats     = "REPEATS"      // a rule of the kind AutoModAllowance
+	GuardRaids       = "RAIDS"        // the detection of raids
 	GuardReports     = "REPORTS"      // RaidSettings.HoldReported
 )
 

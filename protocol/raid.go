@@ -26,7 +26,7 @@ var (
 // RaidSettings are the settings for how a community detects raids, how it responds, and how long new members wait. 0 turns a check off.
 type RaidSettings struct {
 	JoinThreshold    int `json:"joinThreshold"`    // this many users who join within the window are a raid
-	MessageThreshold int `json:"messageThreshold"` // this many new members with similar messages within the window are a raid
+	MessageThreshold int `json:"messageThreshold"` // this many new members with the same text or link within the window are a raid
 	WindowSeconds    int `json:"windowSeconds"`
 
 	PauseInvites    bool `json:"pauseInvites"`    // when a raid is detected
@@ -36,7 +36,7 @@ type RaidSettings struct {
 	MinAccountSeconds int `json:"minAccountSeconds"` // newcomers can only read until their account is this old
 	MinMemberSeconds  int `json:"minMemberSeconds"`  // newcomers can only read until they have been a member for this long
 
-	HoldReported bool `json:"holdReported"` // hold a newcomer whom ReportersForHold established members have reported
+	HoldReported bool `json:"holdReported"` // hold a newcomer whom ReportersForHold older members have reported
 }
 
 // DefaultRaidSettings turn everything off.
@@ -55,7 +55,7 @@ type Raid struct {
 	Since      Instant  `json:"since"` // when the first of its accounts joined
 	DetectedAt Instant  `json:"detectedAt"`
 	UndoneAt   *Instant `json:"undoneAt"` // when a moderator banned its accounts
-	// OnlyAlerts marks similar messages without links, files or mentions, which start no lockdown.
+	// OnlyAlerts marks equal messages without links, files or mentions, which start no lockdown.
 	OnlyAlerts bool `json:"onlyAlerts,omitempty"`
 }
 
@@ -112,7 +112,7 @@ type SetLockdown struct {
 }
 
 // ReviewNewcomers lists the users who have joined recently and aren't banned, the earliest first. It includes older members whose
-// flood AutoMod has removed in that time, as long as its alert is open. BanRaiders and KickRaiders accept those too.
+// flood AutoMod has stopped in that time, as long as its alert is open. BanRaiders and KickRaiders accept those too.
 type ReviewNewcomers struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	// Minutes is how far back the list goes. By default it begins with the last raid, or else an hour ago.

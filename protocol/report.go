@@ -109,6 +109,7 @@ type AutoModAlert struct {
 	Blocked        bool   `json:"blocked"`
 	TimeoutSeconds int    `json:"timeoutSeconds"`
 	RemovedCopies  bool   `json:"removedCopies,omitempty"`
+	Pushing        bool   `json:"pushing,omitempty"` // the user has kept sending after being asked to wait
 }
 
 // RaidAlert describes a raid.

@@ -12,6 +12,7 @@ var showsText = map[string]bool{
 	protocol.MessageSend.Name: true, protocol.MessageEdit.Name: true, protocol.MessageForward.Name: true,
 	protocol.ThreadReply.Name: true, protocol.ThreadUpdate.Name: true, protocol.PostCreate.Name: true,
 	protocol.PollCreate.Name: true, protocol.AttachmentAdd.Name: true, protocol.ReactionAdd.Name: true,
+	protocol.ThreadAddFollower.Name: true,
 }
 
 func (a *cachedAccess) lacksScreen() bool { return a.Screened && a.screen == nil }
@@ -51,6 +52,9 @@ func (s *State) fetchScreen(c protocol.Caller, a *cachedAccess, next turn.Contin
 		return next(t)
 	}}
 }
+
+// IsScreened implements conversation.Rules.
+func (s *State) IsScreened() bool { return s.access.isScreened }
 
 // Screen implements conversation.Rules.
 func (s *State) Screen(c protocol.Caller) (automod.Screen, error) {

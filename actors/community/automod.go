@@ -41,6 +41,7 @@ func registerAutoMod(k *turn.Kind[State]) {
 	turn.OnMessage(k, (*State).answerScreening)
 	turn.OnMessage(k, (*State).removeCopies)
 	turn.OnMessage(k, (*State).askToRemoveCopies) // a timer
+	turn.OnMessage(k, (*State).storeAnswers)      // likewise
 	turn.OnMessage(k, (*State).screenName, turn.Structural)
 	turn.OnMessage(k, (*State).timeOutByAutoMod, turn.Structural, turn.NeedsAcknowledgement)
 }

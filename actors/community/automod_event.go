@@ -1,6 +1,7 @@
 package community
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules/automod"
@@ -29,8 +30,17 @@ func (s *State) screenEvent(t turn.Turn, c *persistence.EventChange, store func(
 	return s.withAccount(c.By, func(_ turn.Turn, account persistence.ScreenedAccount) (out turn.Outcome, err error) {
 		screen := s.screenOf(c.By, t.Caller.IsProgram(), channel)
 		screen.RegisteredAt = account.RegisteredAt
+		if screen.Has(protocol.AutoModAllowance, t.Now) {
+			seen := automod.Fingerprint(content).Seen(automod.Print{})
+			seen.Author = c.By
+			seen.Channel = channel
+			seen.Message = protocol.NewID[protocol.MessageID]()
+			seen.Fingerprint = 0 // the dates of a series have the same texts
+			content.Repeats.Wait = s.admit(seen, t.Now).Wait
+		}
 		hits := screen.Check(content, t.Now)
-		if err = hits.Refusal(); err == nil {
+		err = cmp.Or(hits.Refusal(), content.WaitRefusal())
+		if err == nil {
 			out, err = store()
 		}
 		// Timers start despite an error. turn.RefuseAfter would wait for a timeout that is queued behind this request.

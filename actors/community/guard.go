@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol/locales"
 )
 
-// An open community lets a few school classes arrive at once.
-const raidJoins, raidAuthors = 100, 5
+// An open community lets a few school classes arrive at once, and a group of friends share a link.
+const raidJoins, raidAuthors = 100, 20
 
 // guards are changes to the protection of a community.
 type guards struct {
@@ -30,12 +30,16 @@ func guardsFor(audience string, words locales.Template, roles []protocol.Role, o
 		g = missingGuards(words, roles, own, p)
 	}
 	for _, rule := range own {
-		if rule.Kind == protocol.AutoModRepeats && rule.Enabled != isGuarded {
+		if limitsVolume(rule.Kind) && rule.Enabled != isGuarded {
 			rule.Enabled = isGuarded
 			g.rules = append(g.rules, rule)
 		}
 	}
 	return g
+}
+
+func limitsVolume(kind string) bool {
+	return kind == protocol.AutoModAllowance || kind == protocol.AutoModRepeats
 }
 
 // missingGuards returns what a community lacks of the protection of an open one.
@@ -61,13 +65,12 @@ func missingGuards(words locales.Template, roles []protocol.Role, own []protocol
 	addRule(protocol.GuardNewMentions, protocol.AutoModSettings{
 		Name: words.AutoModNewAccounts(), Kind: protocol.AutoModMentions, Limit: 5, AccountAgeHours: 24,
 	})
-	addRule(protocol.GuardRepeats, protocol.AutoModSettings{
-		Name: words.AutoModRepeats(), Kind: protocol.AutoModRepeats, Limit: 3, SkipShort: true, RemoveCopies: true, TimeoutSeconds: 3600,
-	})
+	addRule(protocol.GuardRepeats, protocol.AutoModSettings{Name: words.AutoModAllowance(), Kind: protocol.AutoModAllowance})
 	settings := &g.protection.Settings
 	if !p.IsDetectionChosen && settings.JoinThreshold+settings.MessageThreshold == 0 {
-		// Invites stay open, because a rush of real people looks the same as a raid.
-		settings.JoinThreshold, settings.MessageThreshold, settings.HoldNewcomers = raidJoins, raidAuthors, true
+		// There is no lockdown, because a rush of real people looks the same as a raid.
+		settings.JoinThreshold = raidJoins
+		settings.MessageThreshold = raidAuthors
 		g.names = append(g.names, protocol.GuardRaids)
 	}
 	if !p.IsHoldReportedChosen && !settings.HoldReported {

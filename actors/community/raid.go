@@ -25,6 +25,7 @@ func (s *State) setRaidRows(rows persistence.CommunityRows) {
 	}
 	for _, n := range rows.Newcomers {
 		s.newcomers[n.User] = n
+		s.allowances.AddJoin(n.JoinedAt)
 	}
 	for _, n := range rows.Newcomers[max(0, len(rows.Newcomers)-s.protection.Settings.JoinThreshold):] {
 		if n.JoinedAt > handledUntil {

@@ -74,6 +74,7 @@ func (s *State) recordNewcomer(n *persistence.Newcomer, now protocol.Instant) (t
 		return nil
 	}
 	s.newcomers[n.User] = *n
+	s.allowances.AddJoin(n.JoinedAt)
 	d, settings := &s.detector, s.protection.Settings
 	if s.isRaidOngoing(now) && !d.isCountDue {
 		d.isCountDue, timers = true, []turn.Timer{{After: raidCountDelay, Msg: &raidCountTimer{}}}
@@ -92,7 +93,7 @@ func (s *State) recordNewcomerMessage(m *protocol.MessageSeen, now protocol.Inst
 		return nil
 	}
 	keys := m.Links
-	if isShortText := m.Letters > 0 && m.Letters < protocol.MinSpamLetters; m.Fingerprint != 0 && !isShortText {
+	if m.Fingerprint != 0 && !m.IsShort {
 		keys = append(slices.Clone(keys), m.Fingerprint)
 	}
 	for _, hash := range keys {

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/golang-lru/v2/simplelru"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -45,6 +46,7 @@ type State struct {
 	protection persistence.RaidProtection
 	newcomers  map[protocol.UserID]persistence.Newcomer // only those who are still members
 	detector   raidDetector
+	allowances automod.Allowances
 
 	announced []announcement // the joins of the last announcementWindow, the oldest first
 	alerts    alertQueue

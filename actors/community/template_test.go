@@ -104,7 +104,7 @@ func checkTemplateTexts(t *testing.T, s *State, words locales.Template) {
 	checkLength(protocol.ValueOr(s.joining.Rules, ""), 4000)
 	checkName("rule", words.AutoModMentionSpam(), protocol.MaxAutoModRuleName)
 	checkName("rule", words.AutoModNewAccounts(), protocol.MaxAutoModRuleName)
-	checkName("rule", words.AutoModRepeats(), protocol.MaxAutoModRuleName)
+	checkName("rule", words.AutoModAllowance(), protocol.MaxAutoModRuleName)
 	for _, k := range s.categories {
 		checkName("category", k.Name, 100)
 	}

@@ -49,18 +49,13 @@ func (s *State) addAttachment(t turn.Turn, req protocol.AddAttachment) (turn.Out
 		fileIDs = append(fileIDs, *req.FileID)
 	}
 	return s.withMessageAndFiles(t, req.ID, fileIDs, protocol.AttachmentAdd.Permission, func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
-		var withFile func(*automod.Content)
-		if len(files) > 0 { // some clients send the message before its files
-			withFile = func(c *automod.Content) { c.Files = append(slices.Clone(c.Files), files[0].Attachment) }
-		}
-		return s.countThenChange(t, e, &protocol.AttachmentAdd.Operation, withFile, nil, /* named */
-			func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
-				return s.attach(t, e, req, files, c)
-			})
+		return s.withCount(t, e, protocol.AttachmentAdd.Permission, func(t turn.Turn, e *entry, c *count) (turn.Outcome, error) {
+			return s.attach(t, e, req, files, c)
+		})
 	})
 }
 
-func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files loadedFiles, repeats repeatCheck) (turn.Outcome, error) {
+func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files loadedFiles, c *count) (turn.Outcome, error) {
 	if err := s.checkOwnMessage(t, &protocol.AttachmentAdd.Operation, e); err != nil {
 		return turn.Outcome{}, err
 	}
@@ -80,8 +75,9 @@ func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files 
 		changed.Attachments = append(slices.Clone(changed.Attachments), added...)
 		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: changed.ID, File: *req.FileID})
 	}
-	content := automod.Content{Files: changed.Attachments[len(e.msg.Attachments):], Repeats: repeats.answer, Print: repeats.print}
-	actions, err := s.screen(t, changed.ID, &content)
+	c.message = &changed
+	c.earlier = e.msg
+	actions, err := s.screen(t, &automod.Content{Files: changed.Attachments[len(e.msg.Attachments):]}, c)
 	if err != nil {
 		return turn.RefuseAfter(actions, err)
 	}

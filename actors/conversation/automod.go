@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -10,33 +11,52 @@ import (
 )
 
 // screen checks content against the AutoMod rules, and returns the alert and the timeout for the community. Call it after
-// all other checks and before any change. Pass an error to turn.RefuseAfter. message is zero if it isn't the caller's.
-func (s *State) screen(t turn.Turn, message protocol.MessageID, content *automod.Content) (actions []turn.Message, refusal error) {
+// all other checks and before any change. Pass an error to turn.RefuseAfter. c is nil for what costs nothing.
+func (s *State) screen(t turn.Turn, content *automod.Content, c *count) (actions []turn.Message, refusal error) {
 	screen, err := s.rules.Screen(t.Caller)
-	hits := screen.Check(content, t.Now)
-	if hits == nil {
+	if err != nil || screen.IsEmpty() {
 		return nil, err
 	}
-	if refusal = hits.Refusal(); refusal != nil {
-		message = protocol.MessageID{}
+	isCounted := c != nil && c.answer != nil
+	if isCounted {
+		s.addCount(content, c)
 	}
-	about := protocol.RaiseAlert{User: authorOf(t.Caller), Channel: s.place.Channel, Message: message}
+	hits := screen.Check(content, t.Now)
+	refusal = cmp.Or(hits.Refusal(), content.WaitRefusal())
+	if refusal == nil && c != nil && !isCounted && screen.Counts(t.Now) {
+		s.describe(t, c, content)
+		if !screen.Has(protocol.AutoModAllowance, t.Now) {
+			c.question.Cost = nil
+		}
+		return nil, errUncounted
+	}
+	if hits == nil {
+		return nil, refusal
+	}
+	about := protocol.RaiseAlert{User: authorOf(t.Caller), Channel: s.place.Channel}
+	if refusal == nil && c != nil && c.message != nil {
+		about.Message = c.message.ID
+	}
 	for _, action := range hits.Actions(t.Caller, content, about) {
 		actions = append(actions, s.toCommunity(action))
 	}
 	return actions, refusal
 }
 
-// screenLabel is screen for a reaction.
-func (s *State) screenLabel(t turn.Turn, label string) ([]turn.Message, error) {
-	return s.screen(t, protocol.MessageID{}, &automod.Content{Label: label})
+// screenLabel is screen for a reaction, which can be any text.
+func (s *State) screenLabel(t turn.Turn, label string, c *count) ([]turn.Message, error) {
+	content := automod.Content{Label: label}
+	if !content.SaysSomething() {
+		c = nil
+	}
+	return s.screen(t, &content, c)
 }
 
 // screenEdit is screen for what an edit brings, so that the author of a message that is older than a rule can still
 // remove its files.
-func (s *State) screenEdit(t turn.Turn, old, edited *protocol.Message, req *protocol.EditMessage, content automod.Content) (
-	[]turn.Message, error,
-) {
+func (s *State) screenEdit(t turn.Turn, req *protocol.EditMessage, content automod.Content, c *count) ([]turn.Message, error) {
+	old := c.earlier
+	edited := c.message
 	isOld := func(a protocol.Attachment) bool { return hasFile(old, a.ID) }
 	content.Files = slices.DeleteFunc(slices.Clone(edited.Attachments), isOld)
 	if req.Spans != nil {
@@ -47,14 +67,16 @@ func (s *State) screenEdit(t turn.Turn, old, edited *protocol.Message, req *prot
 		content.Extra.Thread = nil
 	}
 	addNewName(&content, old, edited)
-	return s.screen(t, old.ID, &content)
+	return s.screen(t, &content, c)
 }
 
 // screenName is screen for a change of the thread below anyone's message.
-func (s *State) screenName(t turn.Turn, old, changed *protocol.Message) ([]turn.Message, error) {
+func (s *State) screenName(t turn.Turn, old, changed *protocol.Message, c *count) ([]turn.Message, error) {
 	var content automod.Content
-	addNewName(&content, old, changed)
-	return s.screen(t, protocol.MessageID{}, &content)
+	if addNewName(&content, old, changed); content.Extra == nil {
+		return nil, nil
+	}
+	return s.screen(t, &content, c)
 }
 
 func addNewName(content *automod.Content, old, changed *protocol.Message) {

@@ -44,6 +44,8 @@ type Rules interface {
 	HasBots() bool
 	// IsWatched reports whether the community wants a protocol.MessageSeen for the caller's messages.
 	IsWatched(t turn.Turn) bool
+	// IsScreened reports whether the community has AutoMod rules, for anyone.
+	IsScreened() bool
 	// Screen returns the AutoMod rules that apply to the caller.
 	Screen(c protocol.Caller) (automod.Screen, error)
 }

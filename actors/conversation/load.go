@@ -23,6 +23,7 @@ type loadJob struct {
 	reachesTrash bool // the job also runs in a deleted channel, because that may be restored
 
 	isLoaded    func() bool                             // reports whether load can be skipped; may be nil
+	beforeLoad  func()                                  // runs in the turn that starts load; may be nil
 	load        func(ctx context.Context) error         // runs outside of turns, so it must not touch mutable state
 	run         func(t turn.Turn) (turn.Outcome, error) // handles the request in a turn, after the load
 	onLoadError func(t turn.Turn) turn.Outcome          // runs instead of run when load failed; nil: the request fails
@@ -64,6 +65,9 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 // startLoad returns an outcome that calls j.load on another goroutine, and then runJob in a turn. It waits for a batch that is
 // being restored, and loads again if another has begun in the meantime.
 func (s *State) startLoad(j loadJob) turn.Outcome {
+	if j.beforeLoad != nil {
+		j.beforeLoad()
+	}
 	restore := s.lastRestore
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		if restore != nil {

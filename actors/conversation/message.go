@@ -40,24 +40,14 @@ func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome
 	emoji := s.newEmojiCheck(emojiOfSpans(protocol.ValueOr(req.Spans, nil))...)
 	return s.withMessageAndEmoji(t, req.ID, fileIDs, &emoji, protocol.MessageEdit.Permission,
 		func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
-			var withText func(*automod.Content)
-			var named []protocol.UserID
-			if req.Spans != nil && e != nil {
-				edited := *e.msg
-				edited.Spans, _ = rules.NewSpans(req.ID, *req.Spans) // edit reports the error
-				withText = func(c *automod.Content) { c.Spans = edited.Spans }
-				named, _ = e.namedByEdit(t, &edited)
-			}
-			return s.countThenChange(t, e, &protocol.MessageEdit.Operation, withText, named,
-				func(t turn.Turn, e *entry, c repeatCheck) (turn.Outcome, error) {
-					return s.edit(t, e, req, files, &emoji, c)
-				})
+			return s.withCount(t, e, protocol.MessageEdit.Permission, func(t turn.Turn, e *entry, c *count) (turn.Outcome, error) {
+				return s.edit(t, e, req, files, &emoji, c)
+			})
 		})
 }
 
 // edit does the work of editMessage after the message and any new attachments are loaded.
-func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck,
-	c repeatCheck) (turn.Outcome, error) {
+func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck, c *count) (turn.Outcome, error) {
 	err := s.checkOwnMessage(t, &protocol.MessageEdit.Operation, e)
 	if err == nil {
 		err = s.checkMaySendRich(t.Caller, req.Rich)
@@ -93,11 +83,14 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		return turn.Outcome{}, err
 	}
 	named, earlier := e.namedByEdit(t, &edited)
-	content := automod.Content{Repeats: c.answer, Print: c.print}
+	c.message = &edited
+	c.earlier = e.msg
+	c.pings = len(named) > 0
+	var content automod.Content
 	if len(named) > 0 {
 		content.AlsoMentioned = earlier
 	}
-	actions, err := s.screenEdit(t, e.msg, &edited, &req, content)
+	actions, err := s.screenEdit(t, &req, content, c)
 	if err != nil {
 		return turn.RefuseAfter(actions, err)
 	}

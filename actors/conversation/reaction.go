@@ -27,7 +27,7 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 		return turn.Outcome{}, err
 	}
 	emoji, needs := s.newReactionCheck(req), protocol.ReactionAdd.Permission
-	return s.withMessageAndEmoji(t, req.MessageID, nil /* no files */, &emoji, needs, func(t turn.Turn, e *entry, _ loadedFiles) (turn.Outcome, error) {
+	add := func(t turn.Turn, e *entry, c *count) (turn.Outcome, error) {
 		if err := s.checkReact(t, e, req.MessageID); err != nil {
 			return turn.Outcome{}, err
 		}
@@ -42,9 +42,9 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 			if isNewEmoji && len(e.msg.Reactions) >= rules.MaxReactionKinds {
 				return turn.Outcome{}, errTooManyEmoji
 			}
-			if isNewEmoji { // a reaction can be any text
+			if isNewEmoji {
 				var err error
-				if actions, err = s.screenLabel(t, rules.ReactionText(req.Emoji)); err != nil {
+				if actions, err = s.screenLabel(t, rules.ReactionText(req.Emoji), c); err != nil {
 					return turn.RefuseAfter(actions, err)
 				}
 			}
@@ -66,7 +66,9 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 			out.Events = append(out.Events, s.reactionChangedEvents(e.msg, added, true /* added */)...)
 		}
 		return out, nil
-	})
+	}
+	return s.withMessageAndEmoji(t, req.MessageID, nil /* no files */, &emoji, needs,
+		func(t turn.Turn, e *entry, _ loadedFiles) (turn.Outcome, error) { return s.withCount(t, e, needs, add) })
 }
 
 // removeReaction removes the caller's reaction in any form of the emoji. It publishes the event even if there was none.

@@ -2,6 +2,7 @@ package conversation
 
 import (
 	"context"
+	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
@@ -21,6 +22,7 @@ type sentMessage struct {
 	author protocol.UserID
 	nonce  string // may be empty
 	at     protocol.Instant
+	named  []protocol.UserID
 }
 
 // sendKey identifies a send by its author and either its message id or its nonce. The other field is empty.
@@ -56,14 +58,24 @@ func (s *recentSends) expire(now protocol.Instant, limit int) {
 	}
 }
 
-// lastOf returns when a user has last sent a message, or 0.
-func (s *recentSends) lastOf(user protocol.UserID) protocol.Instant {
-	for i := len(s.list) - 1; i >= 0 && !user.IsZero(); i-- {
-		if s.list[i].author == user {
-			return s.list[i].at
+// maxFreePings keeps a crowd from pinging someone who has just written.
+const maxFreePings = 5
+
+// expectsPing reports whether a user is in a conversation with an author: they have pinged the author, or the author would be among
+// the first to answer their last message.
+func (s *recentSends) expectsPing(user, author protocol.UserID) bool {
+	pings := 0
+	for _, m := range slices.Backward(s.list) {
+		switch {
+		case m.author == user && (pings < maxFreePings || slices.Contains(m.named, author)):
+			return true
+		case m.author == author && slices.Contains(m.named, user):
+			pings = maxFreePings
+		case slices.Contains(m.named, user):
+			pings++
 		}
 	}
-	return 0
+	return false
 }
 
 // find returns the message that the author has already sent with this id or nonce.

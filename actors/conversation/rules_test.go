@@ -102,6 +102,8 @@ func (r *testRules) HasBots() bool { return r.hasBots }
 
 func (r *testRules) IsWatched(turn.Turn) bool { return false }
 
+func (r *testRules) IsScreened() bool { return false }
+
 func (r *testRules) Screen(protocol.Caller) (automod.Screen, error) { return automod.Screen{}, nil }
 
 func (r *testRules) Members() []protocol.UserID { return nil }

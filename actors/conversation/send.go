@@ -3,6 +3,7 @@ package conversation
 import (
 	"cmp"
 	"context"
+	"errors"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/rules/automod"
@@ -17,6 +18,7 @@ import (
 //	sendDraft                waits for earlier messages of the author, and for loadDraft
 //	loadParentAndAccept      loads the first message of the thread, if the draft is a reply
 //	acceptDraft              calls checkDraft, newMessage and AutoMod; a repeated request gets the message that was already sent
+//	countThenRun             has the community count the draft, if a rule needs that, and returns to acceptDraft
 //	addMessage               gives the message the next seq, and returns its event and its rows
 //	followUp                 adds notifications, read marks and link previews
 //
@@ -52,8 +54,9 @@ type draft struct {
 	// loadDraft completes these, and reply.
 	loadedFiles loadedFiles
 	emoji       emojiCheck
-	repeats     repeatCheck
 	earlier     persistence.EarlierSend
+
+	count count
 }
 
 // sendMessage sends a message that is not a thread reply.
@@ -75,9 +78,6 @@ func (s *State) sendDraft(t turn.Turn, d *draft) (turn.Outcome, error) {
 	d.reply.mustLoad = s.mustLoadOriginal(d.reply)
 	d.emoji = s.newEmojiCheck(emojiOfSpans(d.spans)...)
 	d.emoji.uncheckedStickers = d.stickers
-	if d.repeats = s.newRepeatCheck(t); d.repeats.mustAsk() {
-		d.repeats.pings = s.pingsOf(t.Caller.UserID, d)
-	}
 	queue := queueKey{author: t.Caller.UserID}
 	if !s.mustLoad(d) && s.queues[queue] == nil {
 		return s.loadParentAndAccept(t, d)
@@ -88,16 +88,20 @@ func (s *State) sendDraft(t turn.Turn, d *draft) (turn.Outcome, error) {
 		load:     func(ctx context.Context) error { return s.storage.loadDraft(ctx, queue.author, d) },
 		run: func(t turn.Turn) (turn.Outcome, error) {
 			s.addOriginal(&d.reply)
-			if s.mustLoadOriginal(d.reply) { // it was deleted or evicted while the draft waited: start over
-				return s.sendDraft(t, d)
-			}
-			return s.loadParentAndAccept(t, d)
+			return s.resumeDraft(t, d)
 		},
 	}), nil
 }
 
+func (s *State) resumeDraft(t turn.Turn, d *draft) (turn.Outcome, error) {
+	if s.mustLoadOriginal(d.reply) { // it was deleted or evicted while the draft waited: start over
+		return s.sendDraft(t, d)
+	}
+	return s.loadParentAndAccept(t, d)
+}
+
 func (s *State) mustLoad(d *draft) bool {
-	return len(d.files) > 0 || s.mustLoadOriginal(d.reply) || d.emoji.mustAsk() || d.repeats.mustAsk() || d.mayBeOldRetry()
+	return len(d.files) > 0 || s.mustLoadOriginal(d.reply) || d.emoji.mustAsk() || d.mayBeOldRetry()
 }
 
 // loadDraft gets from Postgres and the community what mustLoad misses. Each step does nothing if the draft doesn't need it.
@@ -117,7 +121,6 @@ func (st *storage) loadDraft(ctx context.Context, author protocol.UserID, d *dra
 	if len(d.emoji.stickers) > 0 {
 		d.extra = rules.WithStickers(d.extra, d.emoji.stickers)
 	}
-	st.countRepeats(ctx, author, d)
 	return nil
 }
 
@@ -153,8 +156,13 @@ func (s *State) acceptDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome,
 		return turn.Outcome{}, err
 	}
 	content := automod.ContentOf(m)
-	s.addRepeats(&content, d.id, d.repeats)
-	actions, err := s.screen(t, m.ID, &content)
+	d.count.message = m
+	actions, err := s.screen(t, &content, &d.count)
+	if errors.Is(err, errUncounted) { // all of the author's drafts take this way, so they keep their order
+		d.count.question.Answers = answeredBy(t.Caller, m, parent)
+		resume := func(t turn.Turn) (turn.Outcome, error) { return s.resumeDraft(t, d) }
+		return s.countThenRun(t, &d.count, loadJob{queue: queueKey{author: t.Caller.UserID}, needs: d.needs, run: resume}), nil
+	}
 	if err != nil {
 		return turn.RefuseAfter(actions, err)
 	}
@@ -168,7 +176,8 @@ func (s *State) acceptDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome,
 		out.Rows = append(out.Rows, &persistence.ForwardRow{Message: m.ID, Source: d.forwardOf})
 	}
 	if !d.automatic {
-		s.followUp(t, d, m, &content, &out)
+		s.followUp(t, d, m, &out)
+		s.reportUncounted(t, &d.count, parent, &out)
 	}
 	return out, nil
 }
@@ -237,7 +246,7 @@ func (s *State) newMessage(t turn.Turn, d *draft, spans []protocol.Span) (*proto
 }
 
 // followUp adds to out what a new message causes, unless it is automatic.
-func (s *State) followUp(t turn.Turn, d *draft, m *protocol.Message, content *automod.Content, out *turn.Outcome) {
+func (s *State) followUp(t turn.Turn, d *draft, m *protocol.Message, out *turn.Outcome) {
 	out.Rows = append(out.Rows, s.postAuthorRows(m)...)
 	// The author has read everything up to m. The author of a reply may have read only the thread.
 	if m.ParentMessageID == nil && m.AuthorID != nil && !d.isDelayed {
@@ -245,7 +254,6 @@ func (s *State) followUp(t turn.Turn, d *draft, m *protocol.Message, content *au
 	}
 	s.notify(t, m, out)
 	s.requestPreviews(t, m, out)
-	s.reportIfWatched(t, d, content, out)
 }
 
 func (d *draft) newSpans() (spans []protocol.Span, err error) {
@@ -288,7 +296,7 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 	e := &entry{msg: message}
 	s.addEntry(e)
 	author := protocol.ValueOr(message.AuthorID, protocol.UserID{}) // the results of a poll can outlive its author
-	s.recentSends.add(sentMessage{id: message.ID, author: author, nonce: message.Nonce, at: message.SentAt})
+	s.recentSends.add(sentMessage{id: message.ID, author: author, nonce: message.Nonce, at: message.SentAt, named: rules.NamedIn(message)})
 
 	out := turn.Outcome{
 		Reply: message, Rows: []persistence.Row{&persistence.MessageRow{Message: message}},

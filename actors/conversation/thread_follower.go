@@ -2,6 +2,7 @@ package conversation
 
 import (
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -21,32 +22,39 @@ func (s *State) listFollowers(t turn.Turn, req protocol.ListFollowers) (turn.Out
 
 // addFollower leaves the subscription to package service, because only Postgres knows here whether the user can read.
 func (s *State) addFollower(t turn.Turn, req protocol.AddFollower) (turn.Outcome, error) {
-	return s.countThenAdd(t, func(t turn.Turn) (turn.Outcome, error) {
-		return s.ifOwnsThread(t, req.ParentMessageID, func(isOwn bool) turn.Outcome {
-			return turn.Outcome{Reply: &protocol.FollowerGrant{Now: t.Now, IsOwnThread: isOwn}, ReplyWhenStored: true}
+	needs := protocol.ThreadAddFollower.Permission
+	return s.withMessage(t, req.ParentMessageID, needs, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
+		return s.withCount(t, parent, needs, func(t turn.Turn, parent *entry, c *count) (turn.Outcome, error) {
+			if err := s.checkChoosesFollowers(t, parent); err != nil {
+				return turn.Outcome{}, err
+			}
+			c.pings = req.UserID != t.Caller.UserID
+			if actions, err := s.screen(t, &automod.Content{}, c); err != nil {
+				return turn.RefuseAfter(actions, err)
+			}
+			grant := &protocol.FollowerGrant{Now: t.Now, IsOwnThread: ownsThread(t.Caller.UserID, parent.msg)}
+			return turn.Outcome{Reply: grant, ReplyWhenStored: true}, nil
 		})
 	})
 }
 
 func (s *State) removeFollower(t turn.Turn, req protocol.RemoveFollower) (turn.Outcome, error) {
-	row := &persistence.UnsubscribedRow{User: req.UserID, Parent: req.ParentMessageID}
-	return s.ifOwnsThread(t, req.ParentMessageID, func(isOwn bool) turn.Outcome {
-		if isOwn {
+	needs := protocol.ThreadAddFollower.Permission
+	return s.withMessage(t, req.ParentMessageID, needs, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
+		if err := s.checkChoosesFollowers(t, parent); err != nil {
+			return turn.Outcome{}, err
+		}
+		if ownsThread(t.Caller.UserID, parent.msg) {
 			t.Audit.Skip()
 		}
-		return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{row}}
+		row := &persistence.UnsubscribedRow{User: req.UserID, Parent: req.ParentMessageID}
+		return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{row}}, nil
 	})
 }
 
-// ifOwnsThread calls change if the caller may change who follows a thread. isOwn is false if that takes a privilege.
-func (s *State) ifOwnsThread(t turn.Turn, id protocol.MessageID, change func(isOwn bool) turn.Outcome) (turn.Outcome, error) {
-	return s.withMessage(t, id, protocol.ThreadAddFollower.Permission, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
-		if err := s.checkReply(t, parent); err != nil {
-			return turn.Outcome{}, err
-		}
-		if err := rules.CheckOwnsThread(parent.msg, t.Caller.UserID, s.rules.ActionsOf(t.Caller)); err != nil {
-			return turn.Outcome{}, err
-		}
-		return change(ownsThread(t.Caller.UserID, parent.msg)), nil
-	})
+func (s *State) checkChoosesFollowers(t turn.Turn, parent *entry) error {
+	if err := s.checkReply(t, parent); err != nil {
+		return err
+	}
+	return rules.CheckOwnsThread(parent.msg, t.Caller.UserID, s.rules.ActionsOf(t.Caller))
 }

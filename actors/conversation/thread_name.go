@@ -10,7 +10,7 @@ import (
 // updateThread names a thread, or changes its name, tags or state.
 func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outcome, error) {
 	base := t.Base
-	return s.withThreadAndAnswer(t, req, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+	update := func(t turn.Turn, e *entry, c *count) (turn.Outcome, error) {
 		if err := s.rules.CheckOperation(t.Caller, &protocol.ThreadUpdate.Operation); err != nil {
 			return turn.Outcome{}, err
 		}
@@ -27,15 +27,18 @@ func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outco
 		if err != nil {
 			return turn.Outcome{}, err
 		}
-		s.auditThread(t, e.msg, req, thread)
 		m := rules.WithThread(*e.msg, thread)
-		actions, err := s.screenName(t, e.msg, &m)
+		actions, err := s.screenName(t, e.msg, &m, c)
 		if err != nil {
 			return turn.RefuseAfter(actions, err)
 		}
+		s.auditThread(t, e.msg, req, thread)
 		out := s.setThread(t, e, m)
 		out.MessagesWhenStored = actions
 		return out, nil
+	}
+	return s.withThreadAndAnswer(t, req, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+		return s.withCount(t, e, protocol.ActionReadMessage, update)
 	})
 }
 

@@ -113,6 +113,9 @@ func (s *State) HasBots() bool { return s.group != nil && s.group.HasBots }
 // IsWatched implements conversation.Rules.
 func (s *State) IsWatched(turn.Turn) bool { return false }
 
+// IsScreened implements conversation.Rules.
+func (s *State) IsScreened() bool { return false }
+
 // MemberOf implements conversation.Rules.
 func (s *State) MemberOf(protocol.UserID) *protocol.SenderMember { return nil }
 

@@ -39,17 +39,17 @@ func ExemptFromSlowmode(isInstanceOwner bool, actions protocol.ActionSet) bool {
 func CheckSlowmode(seconds int, lastSent, now protocol.Instant) error {
 	until := lastSent + protocol.Instant(seconds)*1000 // an Instant counts milliseconds
 	const text = "Slowmode is enabled. Please wait %d seconds before sending another message."
-	return refuseUntil(until, now, protocol.CodeSlowMode, protocol.ReasonSlowmode, text)
+	return RefuseUntil(until, now, protocol.CodeSlowMode, protocol.ReasonSlowmode, text)
 }
 
 // CheckTimeout returns an error while a user's timeout lasts. until is the end of the timeout, or 0 if there is none.
 func CheckTimeout(until, now protocol.Instant) error {
 	const text = "You are timed out in this community. Time remaining: %d seconds"
-	return refuseUntil(until, now, protocol.CodeTimedOut, protocol.ReasonTimedOut, text)
+	return RefuseUntil(until, now, protocol.CodeTimedOut, protocol.ReasonTimedOut, text)
 }
 
-// refuseUntil returns an error if now is before until. The remaining seconds replace %d in text.
-func refuseUntil(until, now protocol.Instant, code protocol.Code, reason protocol.Reason, text string) error {
+// RefuseUntil returns an error if now is before until. The remaining seconds replace %d in text.
+func RefuseUntil(until, now protocol.Instant, code protocol.Code, reason protocol.Reason, text string) error {
 	if until <= now {
 		return nil
 	}

@@ -23,6 +23,9 @@ const (
 	dryRunBatch       = 50              // messages in memory at once
 )
 
+// errNoDryRun exists because it isn't known what level an author had when they sent a message.
+var errNoDryRun = protocol.BadRequest(protocol.ReasonBadRequest, "A rule of the kind ALLOWANCE can't be tried on earlier messages")
+
 // dryRun applies one rule to messages, from the newest to the oldest.
 type dryRun struct {
 	filter  *automod.Filter
@@ -44,6 +47,9 @@ func (s *Service) tryAutoModRule(c command[protocol.TryAutoModRule], grant *prot
 	settings, err := automod.Validate(c.Req.Rule)
 	if err != nil {
 		return protocol.DryRun{}, err
+	}
+	if settings.Kind == protocol.AutoModAllowance {
+		return protocol.DryRun{}, errNoDryRun
 	}
 	samples, err := s.cfg.DB.Samples(c, c.Req.CommunityID, grant, settings.ExemptRoleIDs, maxDryRunMessages)
 	if err != nil {
@@ -86,9 +92,12 @@ func (r *dryRun) check(m *protocol.Message, sample persistence.Sample) {
 	if hits := checked.screen.Check(&content, m.SentAt); hits != nil {
 		checked.isCaught, checked.hit.Matched = true, protocol.Shorten(hits[0].Matched, maxDryRunText)
 	}
-	if m.AuthorID != nil && checked.screen.CountsRepeats(m.SentAt) {
+	if m.AuthorID != nil && checked.screen.Counts(m.SentAt) {
 		checked.print = automod.Fingerprint(&content)
-		checked.seen = checked.print.Seen(*m.AuthorID, *m.ChannelID, m.ID, automod.Pings{})
+		checked.seen = checked.print.Seen(automod.Print{})
+		checked.seen.Author = *m.AuthorID
+		checked.seen.Channel = *m.ChannelID
+		checked.seen.Message = m.ID
 	}
 	if checked.isCaught || checked.seen != nil {
 		checked.hit.Text = protocol.Shorten(content.Text(), maxDryRunText)
@@ -101,7 +110,9 @@ func (r *dryRun) checkRepeats() {
 	var repeats automod.Repeats
 	for i, m := range slices.Backward(r.checked) {
 		if at := m.hit.Message.SentAt; m.seen != nil {
-			r.checked[i].isCaught = m.screen.Check(&automod.Content{Repeats: repeats.Add(m.seen, at), Print: m.print}, at) != nil
+			count, _ := repeats.Count(m.seen, at)
+			repeats.Add(m.seen, at)
+			r.checked[i].isCaught = m.screen.Check(&automod.Content{Repeats: count, Print: m.print}, at) != nil
 		}
 	}
 }

@@ -19,6 +19,7 @@ type Content struct {
 	Label string   // a plain text that is no message: the name of a member, or a reaction
 	Texts []string // those of a scheduled event, which clients show as Markdown or as typed
 
+	PendingFiles  int               // that will be attached later
 	AlsoMentioned []protocol.UserID // before an edit that notifies others
 
 	Repeats protocol.Repeats // zero: not counted
@@ -28,11 +29,11 @@ type Content struct {
 // ContentOf returns all that the author of a message has written in it.
 func ContentOf(m *protocol.Message) Content {
 	m = rules.AsWritten(m)
-	return Content{Spans: rules.OwnSpans(m), Extra: m.Extra, Files: m.Attachments}
+	return Content{Spans: rules.OwnSpans(m), Extra: m.Extra, Files: m.Attachments, PendingFiles: protocol.ValueOr(m.PendingAttachments, 0)}
 }
 
-// saysSomething reports false for empty content and for an emoji. Some emoji, such as ℹ, count as one letter.
-func (c *Content) saysSomething() bool {
+// SaysSomething reports false for empty content and for an emoji. Some emoji, such as ℹ, count as one letter.
+func (c *Content) SaysSomething() bool {
 	hasWord := strings.IndexFunc(c.Label, unicode.IsLetter) != strings.LastIndexFunc(c.Label, unicode.IsLetter)
 	return len(c.Spans)+len(c.Files)+len(c.Texts) > 0 || c.Extra != nil || hasWord
 }

@@ -70,9 +70,14 @@ func readsText(kind string) bool {
 	return kind == protocol.AutoModWords || kind == protocol.AutoModLinks || kind == protocol.AutoModInvites
 }
 
-// CountsRepeats reports whether Check needs Content.Repeats.
-func (s Screen) CountsRepeats(now protocol.Instant) bool {
-	return !s.at(now).Where(func(r *protocol.AutoModRule) bool { return r.Kind == protocol.AutoModRepeats }).IsEmpty()
+// Counts reports whether Check needs Content.Repeats.
+func (s Screen) Counts(now protocol.Instant) bool {
+	return s.Has(protocol.AutoModRepeats, now) || s.Has(protocol.AutoModAllowance, now)
+}
+
+// Has reports whether a rule of a kind applies.
+func (s Screen) Has(kind string, now protocol.Instant) bool {
+	return !s.at(now).Where(func(r *protocol.AutoModRule) bool { return r.Kind == kind }).IsEmpty()
 }
 
 // at drops the rules that the account has outgrown.
@@ -119,11 +124,11 @@ func exceedsLimit(rule *protocol.AutoModRule, c *Content) bool {
 	case protocol.AutoModMentions:
 		return c.mentionCount() > rule.Limit
 	case protocol.AutoModRepeats:
-		return c.Repeats.Channels > rule.Limit && (!rule.SkipShort || !c.Print.IsShort) ||
-			c.Repeats.Copies > messagesPerChannel*rule.Limit && (!rule.SkipShort || !c.Print.IsCommon) ||
-			c.Repeats.Pings > messagesPerChannel*rule.Limit
+		return (c.Repeats.Channels > rule.Limit || c.Repeats.Copies > messagesPerChannel*rule.Limit) && (!rule.SkipShort || !c.Print.IsShort)
+	case protocol.AutoModAllowance:
+		return c.Repeats.Wait.IsPushing
 	}
-	return rule.Kind == protocol.AutoModNewAccounts && c.saysSomething()
+	return rule.Kind == protocol.AutoModNewAccounts && c.SaysSomething()
 }
 
 // matchContent fills w.matched.

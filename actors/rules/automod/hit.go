@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -25,15 +26,28 @@ var standardExplanations = map[string]string{
 	protocol.AutoModLinks:       "This has a link that this community doesn't allow",
 	protocol.AutoModInvites:     "This community doesn't allow invite links",
 	protocol.AutoModMentions:    "This has too many mentions",
-	protocol.AutoModRepeats:     "You have sent this, or notified people, too often",
+	protocol.AutoModRepeats:     "You have sent this too often",
 	protocol.AutoModNewAccounts: "Your account is too new to send messages here",
 	protocol.AutoModLength:      "This is too long to check. Send it in shorter parts",
 }
 
-// Refusal returns the error of the first rule that blocks, or nil.
+// waitTexts have the seconds in place of %d.
+var waitTexts = map[protocol.Reason]string{
+	protocol.ReasonSendingTooFast:   "You are sending very fast. Please wait %d seconds.",
+	protocol.ReasonTooManyLinks:     "Please wait %d seconds before sending more links, files or mentions. You can still send text.",
+	protocol.ReasonRepeatedTooOften: "You have sent the same text or link several times. Please wait %d seconds before sending it again.",
+}
+
+// WaitRefusal returns the error that asks the sender to wait, or nil. That is no hit, unless they are pushing.
+func (c *Content) WaitRefusal() error {
+	wait := c.Repeats.Wait
+	return rules.RefuseUntil(wait.Millis, 0 /* now */, protocol.CodeSlowMode, wait.Reason, waitTexts[wait.Reason])
+}
+
+// Refusal returns the error of the first rule that blocks, or nil. It leaves out WaitRefusal.
 func (hits Hits) Refusal() error {
 	for _, h := range hits {
-		if !h.Rule.Block {
+		if !h.Rule.Block || h.Rule.Kind == protocol.AutoModAllowance {
 			continue
 		}
 		block := protocol.AutoModBlock{Cause: h.Rule.Kind, Explanation: h.Rule.Explanation}
@@ -63,7 +77,8 @@ func (hits Hits) Alert(c *Content) *protocol.AutoModAlert {
 	for _, h := range hits {
 		if h.Rule.Alert {
 			return &protocol.AutoModAlert{
-				RuleID: h.Rule.ID, RuleName: h.Rule.Name, Text: c.Text(), Matched: h.Matched, Blocked: hits.Refusal() != nil,
+				RuleID: h.Rule.ID, RuleName: h.Rule.Name, Text: c.Text(), Matched: h.Matched,
+				Blocked: hits.Refusal() != nil || c.WaitRefusal() != nil, Pushing: h.Rule.Kind == protocol.AutoModAllowance,
 			}
 		}
 	}
@@ -82,7 +97,7 @@ func (hits Hits) Actions(author protocol.Caller, c *Content, about protocol.Rais
 		actions = append(actions, &protocol.AutoModCleanup{User: author.UserID, Fingerprint: c.Print.Hash, Rule: hits[remover].Rule.ID})
 	}
 	if about.AutoMod = hits.Alert(c); about.AutoMod != nil {
-		about.OfRepeats = slices.ContainsFunc(hits, func(h Hit) bool {
+		about.OfRepeats = about.AutoMod.Pushing || slices.ContainsFunc(hits, func(h Hit) bool {
 			return h.Rule.ID == about.AutoMod.RuleID && h.Rule.Kind == protocol.AutoModRepeats
 		})
 		about.AutoMod.RemovedCopies = remover >= 0

@@ -6,18 +6,14 @@ import (
 
 	"github.com/hashicorp/golang-lru/v2/simplelru"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 const (
-	burstWindow = 60_000      // milliseconds
-	floodWindow = 10 * 60_000 // for what honest members don't repeat even slowly: a link, a file, or a ping without an answer
+	textWindow = 60_000      // milliseconds
+	linkWindow = 10 * 60_000 // honest members don't repeat a link even slowly
 
-	// A rule allows this many copies or pings for each channel of its limit.
-	messagesPerChannel = 3
-	repliesPerPing     = 3 // a helper may answer one question in many steps
-	peoplePerPing      = 5
+	messagesPerChannel = 3 // a rule allows this many copies for each channel of its limit
 
 	maxAuthors   = 4096 // of a community
 	maxSightings = messagesPerChannel*maxLimit + 1
@@ -43,96 +39,57 @@ type floodAct struct {
 
 func newFloodAct() *floodAct { return &floodAct{id: protocol.NewID[protocol.AnyID]()} }
 
-func haveAnyInCommon(a, b []uint64) bool {
-	return slices.ContainsFunc(a, func(hash uint64) bool { return slices.Contains(b, hash) })
+// copyUntil returns until when an earlier message counts as a copy of m, or 0.
+func (s *sighting) copyUntil(m *protocol.MessageSeen) protocol.Instant {
+	switch {
+	case slices.ContainsFunc(m.Links, func(link uint64) bool { return slices.Contains(s.Links, link) }):
+		return s.at + linkWindow
+	case m.Fingerprint != 0 && s.Fingerprint == m.Fingerprint:
+		return s.at + textWindow
+	}
+	return 0
 }
 
-// Add records a message, which may be recorded already, and counts what its author has repeated with it.
-func (r *Repeats) Add(m *protocol.MessageSeen, now protocol.Instant) protocol.Repeats {
+// Count counts a message and its author's copies of it. It also returns when the first of those ceases to count.
+func (r *Repeats) Count(m *protocol.MessageSeen, now protocol.Instant) (count protocol.Repeats, firstEnd protocol.Instant) {
+	count.Copies = 1
+	channels := []protocol.ChannelID{m.Channel}
+	for _, s := range r.of(m.Author) {
+		end := s.copyUntil(m)
+		if end <= now || s.Message == m.Message {
+			continue
+		}
+		count.Copies++
+		firstEnd = min(cmp.Or(firstEnd, end), end)
+		if !slices.Contains(channels, s.Channel) {
+			channels = append(channels, s.Channel)
+		}
+	}
+	count.Channels = len(channels)
+	return count, firstEnd
+}
+
+// Add records a message, or a new version of one.
+func (r *Repeats) Add(m *protocol.MessageSeen, now protocol.Instant) {
 	if r.byAuthor == nil {
 		r.byAuthor, _ = simplelru.NewLRU[protocol.UserID, []sighting](maxAuthors, nil /* onEvict */) // never fails
 	}
-	if _, oldest, exists := r.byAuthor.GetOldest(); exists && now-oldest[len(oldest)-1].at >= floodWindow {
+	if _, oldest, exists := r.byAuthor.GetOldest(); exists && now-oldest[len(oldest)-1].at >= linkWindow {
 		r.byAuthor.RemoveOldest() // so that a quiet community doesn't fill the list
 	}
-	seen, _ := r.byAuthor.Get(m.Author)
-	seen = slices.DeleteFunc(seen, func(s sighting) bool {
-		if s.Message == m.Message { // an edit or a file
-			m.Pings = rules.Distinct(slices.Concat(s.Pings, m.Pings))
+	added := sighting{MessageSeen: new(*m), at: now}
+	seen := slices.DeleteFunc(r.of(m.Author), func(s sighting) bool {
+		if s.Message == m.Message {
+			added.Links = slices.Concat(m.Links, s.Links[:min(len(s.Links), maxLinks)])
+			return true
 		}
-		isSettled := s.IsPlain && len(s.Pings) == 0 || s.isRemoved // a moderator may have pardoned the author
-		return now-s.at >= floodWindow || isSettled && now-s.at >= burstWindow || s.Message == m.Message
+		isSettled := len(s.Links) == 0 || s.isRemoved // a moderator may have pardoned the author
+		return now-s.at >= linkWindow || isSettled && now-s.at >= textWindow
 	})
-	seen = append(seen[max(0, len(seen)+1-maxSightings):], sighting{MessageSeen: m, at: now})
-	r.byAuthor.Add(m.Author, seen)
-
-	copies, channels, _ := copiesOf(seen, len(seen)-1)
-	pings, _ := pingsOf(seen, len(seen)-1)
-	return protocol.Repeats{Channels: channels, Copies: copies, Pings: pings}
+	r.byAuthor.Add(m.Author, append(seen[max(0, len(seen)+1-maxSightings):], added))
 }
 
-// copiesOf counts the copies of seen[last] and their channels, and returns their indexes.
-func copiesOf(seen []sighting, last int) (copies, channelCount int, indexes []int) {
-	var channels []protocol.ChannelID
-	m := seen[last]
-	for i, s := range seen {
-		isRecent, sharesLink := m.at-s.at < burstWindow, haveAnyInCommon(s.Links, m.Links)
-		sharesText := isRecent && s.Fingerprint == m.Fingerprint && m.Fingerprint != 0
-		// An album may have one caption.
-		isCopy := sharesLink || sharesText && !m.HasFiles || isRecent && haveAnyInCommon(s.Traits, m.Traits)
-		if isCopy {
-			copies++
-		}
-		if (sharesText || isRecent && sharesLink) && !slices.Contains(channels, s.Channel) {
-			channels = append(channels, s.Channel)
-		}
-		if isCopy || sharesText {
-			indexes = append(indexes, i)
-		}
-	}
-	return copies, len(channels), indexes
-}
-
-// pingsOf weighs the heaviest run of pings that seen[last] continues, and returns the indexes of its messages. A run goes to one user
-// who hasn't answered, or to any who aren't in the conversation: in quick messages, or to very many.
-func pingsOf(seen []sighting, last int) (weight int, indexes []int) {
-	weigh := func(matches func(sighting, protocol.Ping) bool, fixedWeight int) {
-		var run []int
-		var mentions int
-		for i, s := range seen {
-			if j := slices.IndexFunc(s.Pings, func(p protocol.Ping) bool { return matches(s, p) }); j >= 0 {
-				if run = append(run, i); !s.Pings[j].IsReply {
-					mentions++
-				}
-			}
-		}
-		if w := cmp.Or(fixedWeight, mentions+(len(run)-mentions)/repliesPerPing); w > weight && slices.Contains(run, last) {
-			weight, indexes = w, run
-		}
-	}
-	m, wroteAt, absent := seen[last], map[protocol.UserID]protocol.Instant{}, map[protocol.UserID]bool{}
-	if len(m.Pings) == 0 {
-		return 0, nil
-	}
-	for _, s := range seen {
-		for _, p := range s.Pings {
-			wroteAt[p.User] = max(wroteAt[p.User], p.WroteAt) // in any channel
-			if p.WroteAt == 0 && !p.IsReply {
-				absent[p.User] = true
-			}
-		}
-	}
-	for _, latest := range m.Pings {
-		weigh(func(s sighting, p protocol.Ping) bool { return p.User == latest.User && s.at > wroteAt[p.User] }, 0)
-	}
-	weigh(func(s sighting, p protocol.Ping) bool { return wroteAt[p.User] == 0 && m.at-s.at < burstWindow }, 0)
-	if len(absent) >= peoplePerPing {
-		weigh(func(_ sighting, p protocol.Ping) bool { return absent[p.User] }, len(absent)/peoplePerPing)
-	}
-	return weight, indexes
-}
-
-// TakeCopies returns the IDs of what has led up to the author's latest message with this fingerprint, including those of refused
+// TakeCopies returns the IDs of the copies of the author's latest message with this fingerprint, including those of blocked
 // attempts, unless an earlier call has returned them. All calls about one flood return the same act.
 func (r *Repeats) TakeCopies(author protocol.UserID, fingerprint uint64) (map[protocol.ChannelID][]protocol.MessageID, protocol.AnyID) {
 	taken := map[protocol.ChannelID][]protocol.MessageID{}
@@ -145,12 +102,12 @@ func (r *Repeats) TakeCopies(author protocol.UserID, fingerprint uint64) (map[pr
 	if last < 0 {
 		return taken, act.id
 	}
-	_, _, flood := copiesOf(seen, last)
-	if weight, pings := pingsOf(seen, last); weight > len(flood) {
-		flood = pings
-	}
-	for _, i := range flood {
-		act = cmp.Or(seen[i].act, act)
+	var flood []int
+	for i := range seen {
+		if seen[i].copyUntil(seen[last].MessageSeen) > seen[last].at {
+			flood = append(flood, i)
+			act = cmp.Or(seen[i].act, act)
+		}
 	}
 	for _, i := range flood {
 		if s := &seen[i]; !s.isRemoved && len(taken[s.Channel]) < protocol.MaxErased {

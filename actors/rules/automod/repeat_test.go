@@ -8,74 +8,59 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-func TestFloods(t *testing.T) {
+func varied(n int) string {
+	return fmt.Sprint(strings.Repeat("x", n%20), " is what it is really about, ", n)
+}
+
+func same(text string) func(int) string { return func(int) string { return text } }
+
+func numbered(format string) func(int) string {
+	return func(n int) string { return fmt.Sprintf(format, n) }
+}
+
+func seenIn(channel, n int, c *Content) *protocol.MessageSeen {
+	c.Print = Fingerprint(c)
+	seen := c.Print.Seen(Print{})
+	seen.Channel = protocol.ChannelID{byte(channel)}
+	seen.Message = protocol.MessageID{byte(n), byte(n >> 8)}
+	return seen
+}
+
+func TestRuleOnRepeats(t *testing.T) {
 	t.Parallel()
 	rule := protocol.AutoModRule{Kind: protocol.AutoModRepeats, Limit: 3, SkipShort: true}
-	varied := func(n int) string {
-		return strings.Repeat("x", n%20) + string(rune('a'+n/20)) + " is what it is really about"
-	}
-	same := func(text string) func(int) string { return func(int) string { return text } }
-	one := func(int, protocol.Instant) protocol.Ping { return protocol.Ping{User: protocol.UserID{1}} }
-	many := func(n int, _ protocol.Instant) protocol.Ping { return protocol.Ping{User: protocol.UserID{byte(n)}} }
-	answering := func(_ int, now protocol.Instant) protocol.Ping {
-		return protocol.Ping{User: protocol.UserID{1}, WroteAt: now - 1}
-	}
-	moving := func(n int, now protocol.Instant) protocol.Ping {
-		if n%12 == 0 {
-			return one(n, now)
-		}
-		return answering(n, now)
-	}
-	replying := func(int, protocol.Instant) protocol.Ping {
-		return protocol.Ping{User: protocol.UserID{1}, IsReply: true}
-	}
 	const never = 0
 	for _, c := range []struct {
 		name              string
 		text              func(n int) string
-		ping              func(n int, now protocol.Instant) protocol.Ping
 		channels, seconds int
 		caught            int
 	}{
-		{"one text everywhere", same(varied(1)), nil, 8, 1, 4},
-		{"one text in one channel", same(varied(1)), nil, 1, 1, 10},
-		{"a bot command now and then", same("!roll initiative for the party"), nil, 1, 20, never},
-		{"small talk", same("lol"), nil, 8, 1, never},
-		{"one link, slowly", same("https://a.example"), nil, 3, 50, 10},
-		{"varied texts around a link", func(n int) string { return fmt.Sprintf("[%s](<https://www.A.example/b#%d>).", varied(n), n) }, nil,
-			1, 1, 10},
-		{"a link without a scheme", func(n int) string { return varied(n) + " a.example/b!" }, nil, 1, 1, 10},
-		{"different videos", func(n int) string { return fmt.Sprint("https://a.example/watch?v=", n) }, nil, 1, 10, never},
-		{"lines of one file", func(n int) string { return fmt.Sprint("https://a.example/main.go#L", n) }, nil, 1, 10, never},
-		{"a varied link", func(n int) string { return fmt.Sprint(varied(n), " https://a.example/?r=", n) }, nil, 1, 1, 10},
-		{"a varied ending", func(n int) string { return "Get your free crypto, write me a DM now " + varied(n) }, nil, 1, 1, 10},
-		{"a slogan", same("JOIN MY SERVER"), nil, 1, 1, 10},
-		{"a local address", func(n int) string { return varied(n) + " http://localhost:3000" }, nil, 1, 1, never},
-		{"a file name", func(n int) string { return varied(n) + " main.go" }, nil, 1, 1, never},
-		{"bare mentions of one member", same(""), one, 1, 50, 10},
-		{"mentions of one after the other", varied, many, 1, 1, 10},
-		{"welcoming newcomers", same("welcome"), many, 1, 15, never},
-		{"an argument", varied, answering, 1, 1, never},
-		{"an argument that moves to another channel", varied, moving, 1, 20, never},
-		{"replies to someone who is away", varied, replying, 1, 10, 30},
+		{"one text everywhere", same(varied(1)), 8, 1, 4},
+		{"one text in one channel", same(varied(1)), 1, 1, 10},
+		{"a bot command now and then", same("!roll initiative for the party"), 1, 20, never},
+		{"small talk", same("lol"), 8, 1, never},
+		{"one link, slowly", same("https://a.example"), 3, 50, 10},
+		{"varied texts around a link", numbered("[number %d](<https://www.A.example/b>)."), 1, 1, 10},
+		{"a link without a scheme", numbered("%d a.example/b!"), 1, 1, 10},
+		{"different videos", numbered("https://a.example/watch?v=%d"), 8, 1, never},
+		{"lines of one file", numbered("https://a.example/main.go#L%d"), 8, 1, never},
+		{"lines of a log", numbered("ERROR the connection to the database was refused after %d ms"), 8, 1, never},
+		{"a file name", numbered("it is in line %d of main.go"), 8, 1, never},
 	} {
 		var repeats Repeats
-		caught, author := never, protocol.UserID{9}
+		caught := never
 		for n := 1; n <= 40 && caught == never; n++ {
 			now := protocol.Instant(1e9 + n*c.seconds*1000)
-			content := Content{Spans: []protocol.Span{{Type: protocol.SpanPlaintext, Text: new(c.text(n))}}}
-			var pings Pings
-			if c.ping != nil {
-				pings = Pings{List: []protocol.Ping{c.ping(n, now)}, HasMention: true}
-			}
-			content.Print = Fingerprint(&content)
-			content.Repeats = repeats.Add(content.Print.Seen(author, protocol.ChannelID{byte(n % c.channels)}, protocol.MessageID{byte(n)},
-				pings), now)
-			if Compile(rule).All().Check(&content, now) == nil {
+			content := message(c.text(n))
+			seen := seenIn(n%c.channels, n, content)
+			content.Repeats, _ = repeats.Count(seen, now)
+			repeats.Add(seen, now)
+			if Compile(rule).All().Check(content, now) == nil {
 				continue
 			}
 			caught = n
-			taken, _ := repeats.TakeCopies(author, content.Print.Hash)
+			taken, _ := repeats.TakeCopies(seen.Author, content.Print.Hash)
 			for _, ids := range taken {
 				n -= len(ids)
 			}
@@ -94,7 +79,10 @@ func TestTimeoutSharesActWithCopies(t *testing.T) {
 	for _, isTimeoutFirst := range []bool{true, false} {
 		var repeats Repeats
 		repeat := func() protocol.Repeats {
-			return repeats.Add(&protocol.MessageSeen{Author: author, Message: protocol.NewID[protocol.MessageID](), Fingerprint: 7}, 0)
+			seen := &protocol.MessageSeen{Author: author, Message: protocol.NewID[protocol.MessageID](), Fingerprint: 7}
+			count, _ := repeats.Count(seen, 0)
+			repeats.Add(seen, 0)
+			return count
 		}
 		repeat()
 		repeat()

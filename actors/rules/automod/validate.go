@@ -82,10 +82,15 @@ func setTrigger(r, sent *protocol.AutoModSettings) error {
 	case protocol.AutoModMentions, protocol.AutoModRepeats:
 		r.Limit = sent.Limit
 		return checkRange("limit", r.Limit, 1, maxLimit)
+	case protocol.AutoModAllowance:
+		r.Block = true
+		r.Explanation = ""
+		return nil
 	case protocol.AutoModNewAccounts:
 		return checkRange("accountAgeHours", r.AccountAgeHours, 1, maxAccountAge)
 	}
-	return invalid("kind", "isEnum", 0, "kind must be one of the following values: WORDS, LINKS, INVITES, MENTIONS, REPEATS, NEW_ACCOUNTS")
+	return invalid("kind", "isEnum", 0,
+		"kind must be one of the following values: WORDS, LINKS, INVITES, MENTIONS, REPEATS, NEW_ACCOUNTS, ALLOWANCE")
 }
 
 func tidy(entries []string) (tidied []string) {

@@ -64,6 +64,8 @@ func (s *guardedServer) reportsAbout(m account) []gjson.Result {
 }
 
 func checkRemovesCopies(s *guardedServer) {
+	rule := s.must(s.owner, "automod.create", `{"communityId":%q,"rule":{"name":"Own","kind":"REPEATS","enabled":true,"limit":3,
+		"skipShort":true,"block":true,"alert":true,"removeCopies":true,"timeoutSeconds":3600}}`, s.community).Get("id").Str
 	const withFiles = `{"channelId":%q,"spans":[{"type":"PLAINTEXT","text":""}],"attachments":[%s],"pendingAttachments":%d}`
 	sendWithFile := func(m account, channel, file string) { s.try(m, "message.send", withFiles, channel, `"`+file+`"`, 0) }
 	for _, c := range []struct {
@@ -114,12 +116,13 @@ func checkRemovesCopies(s *guardedServer) {
 			s.t.Errorf("%s: the trash has %v", c.name, items)
 		}
 	}
+	s.must(s.owner, "automod.delete", `{"communityId":%q,"ruleId":%q}`, s.community, rule)
 }
 
 func checkAllowsChatter(s *guardedServer) {
 	for _, text := range []string{"thanks", "🎉"} {
 		member := s.newMembers(1, "1 day")[0]
-		for _, channel := range s.channels[:5] {
+		for _, channel := range s.channels[:4] {
 			s.expect(text, s.say(member, channel, text), "")
 			s.expect("a retry", s.say(member, s.channels[0], "Does anyone know how this works?"), "")
 		}
@@ -169,7 +172,7 @@ func checkAddsGuards(s *guardedServer) {
 	expect("guard.add", plain)
 	got := s.must(s.owner, "automod.list", `{"communityId":%q}`, plain).Get("#.limit").Raw +
 		s.must(s.owner, "raid.get", `{"communityId":%q}`, plain).Get("settings.[joinThreshold,windowSeconds,holdReported]").Raw
-	if want := "[40,5,3][100,300,false]"; got != want {
+	if want := "[40,5][100,300,false]"; got != want {
 		s.t.Errorf("the limits and settings are %s, want %s", got, want)
 	}
 }

@@ -69,12 +69,12 @@ func TestAutoModCountsMentionsAddedByEdits(t *testing.T) {
 		}
 	}
 
-	addRule("REPEATS", 3)
-	for i := range 10 {
+	addRule("ALLOWANCE", 0)
+	for i := range 7 {
 		text := fmt.Sprintf("%c is a letter", 'a'+i)
 		if s.carol.editToMention(s.carol.send(load.MessageBody(s.general, text)), text, s.bob.mention()) != nil {
 			return
 		}
 	}
-	t.Error("edits have mentioned one user ten times")
+	t.Error("edits have mentioned one user seven times")
 }

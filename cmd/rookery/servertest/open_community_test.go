@@ -47,8 +47,8 @@ func TestNightWithoutModerators(t *testing.T) {
 	if want := append([]int{20}, slices.Repeat([]int{5}, 10)...); !slices.Equal(reached, want) {
 		t.Errorf("they reached %v people, want %v", reached, want)
 	}
-	if posted[0] == 0 || slices.Max(posted) > 3 {
-		t.Errorf("they posted %v messages in %d channels, want up to 3 each", posted, len(channels))
+	if posted[0] == 0 || slices.Max(posted) > 5 {
+		t.Errorf("they posted %v messages in %d channels, want up to 5 each", posted, len(channels))
 	}
 
 	// In the morning, the owner bans everyone in the server's queue with one request.

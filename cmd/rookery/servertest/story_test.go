@@ -49,6 +49,17 @@ func (s *story) arrive(n int) (people []account) {
 	return people
 }
 
+// arriveLongAgo is arrive for members of a year. Nobody must have arrived before.
+func (s *story) arriveLongAgo(n int) []account {
+	people := s.arrive(n)
+	for _, a := range people { // the running community doesn't see the statements below
+		s.must(s.owner, "raid.release", `{"communityId":%q,"userIds":[%q]}`, s.community, a.id)
+	}
+	s.exec(s.t, `UPDATE app_user SET created_at = created_at - interval '1 year';
+		UPDATE membership SET joined_at = joined_at - interval '1 year'; DELETE FROM newcomer`)
+	return people
+}
+
 // spans returns the fields of a message with a text and mentions.
 func spans(text string, mentioned ...account) string {
 	list := fmt.Sprintf(`{"type":"PLAINTEXT","text":%q}`, text+" ")
@@ -166,11 +177,9 @@ func TestFloodAtNight(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
 	s := newStory(t, "PUBLIC")
-	members := s.arrive(41)
-	s.exec(t, `UPDATE app_user SET created_at = created_at - interval '1 year';
-		UPDATE membership SET joined_at = joined_at - interval '1 year'; DELETE FROM newcomer`)
+	members := s.arriveLongAgo(41)
 	stolen, honest, lurkers := members[0], members[1:11], members[11:]
-	spammers := append(s.arrive(10), stolen)
+	spammers := slices.Insert(s.arrive(10), 6, stolen) // it takes the first way, one link everywhere
 	places := []string{"general", "off-topic", "introductions"}
 	thread := func(a account, text string) string { return gjson.Get(s.say(a, "general", text).body, "id").Str }
 	ways := []func(a account, who, n int){
@@ -195,14 +204,14 @@ func TestFloodAtNight(t *testing.T) {
 	for _, lurker := range lurkers {
 		s.try(spammers[0], "thread.addFollower", `{"parentMessageId":%q,"userId":%q}`, bait, lurker.id)
 	}
-	if followers := s.must(s.owner, "thread.followers", `{"parentMessageId":%q}`, bait).Array(); len(followers) > 10 || len(followers) < 9 {
+	if followers := s.must(s.owner, "thread.followers", `{"parentMessageId":%q}`, bait).Array(); len(followers) > 10 || len(followers) < 6 {
 		t.Errorf("%d members follow the spammer's thread", len(followers))
 	}
 	for _, a := range honest {
 		s.must(spammers[1], "report.user", `{"userId":%q,"communityId":%q,"category":"spam"}`, a.id, s.community)
 	}
 
-	const rounds = 20
+	const rounds = 24
 	allAtOnce(slices.Concat(spammers, honest), func(who int, a account) {
 		for n := range rounds {
 			if who < len(spammers) {
