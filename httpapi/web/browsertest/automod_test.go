@@ -1,6 +1,9 @@
 package browsertest
 
 import (
+	"fmt"
+	"net/http"
+	"path"
 	"testing"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
@@ -58,4 +61,61 @@ func TestAutoMod(t *testing.T) {
 	bea.Go(bea.PathOf("general"))
 	oskar.Click("Send")
 	bea.See("Ahoy, landlubber")
+}
+
+// TestSendingLimits has a newcomer send more than he may. A queue of his messages raises no alert, but a script that keeps trying does.
+func TestSendingLimits(t *testing.T) {
+	testenv.Part(t, "browser")
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	general := bea.PathOf("general")
+	community := path.Dir(general)
+	webtest.Ask[any](bea, "PUT", "/api/guards/"+path.Base(community)+"/audience", map[string]any{"audience": "OPEN"})
+	bea.Go(community + "/settings/automod")
+	bea.See("Ask to wait · Alert moderators")
+	bea.Click("Edit Sending limits")
+	bea.See("If someone keeps trying")
+	bea.SeeNot("Dry run")
+	bea.Screenshot("limits-rule")
+	bea.Go(general)
+
+	proxy := server.NewProxy(t, func(*http.Request) {})
+	oskar := proxy.Front.Join(t, webtest.Phone, "oskar", bea.Invite())
+	oskar.Open(general)
+	oskar.Say("Ahoy")
+	bea.See("Ahoy")
+	proxy.Stop()
+	oskar.See("Messages will send")
+	for i := range 18 {
+		oskar.Say(fmt.Sprintf("https://boats.example/%d", i+1))
+	}
+	oskar.Say("Which is best?")
+	oskar.Say("I like the first")
+	proxy.Start()
+	oskar.See("You can still send plain text")
+	oskar.See("Try again in")
+	oskar.Screenshot("limits-wait")
+	bea.See("I like the first")
+	bea.See("Which is best?")
+	oskar.Click("Edit")
+	oskar.Until(`document.querySelector("main textarea").value.startsWith("https://boats.example/")`)
+	bea.Go(community + "/settings/reports")
+	bea.See("No reports")
+
+	webtest.Eval[any](oskar, fmt.Sprintf(`(async () => {
+		const spans = [{type: "PLAINTEXT", text: "Win at https://prizes.example/now"}];
+		for (let i = 0; i < 11; i++) await ask("POST", "/api/messages", {channelId: %q, spans, attachments: []}).catch(() => {});
+		return true;
+	})()`, path.Base(general)))
+	bea.See("Kept trying to send after being asked to wait")
+	bea.Screenshot("limits-alert")
+	bea.Click("Ban and delete messages")
+	bea.Screenshot("limits-ban")
+	bea.Click("Ban oskar")
+	bea.SeeNot("Ban oskar")
+	bea.Go(general)
+	bea.See("Welcome to")
+	bea.SeeNot("Which is best?")
 }

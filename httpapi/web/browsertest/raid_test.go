@@ -38,9 +38,10 @@ func TestRaid(t *testing.T) {
 	bea.See("Invites are paused until")
 
 	bea.Go(page)
-	bea.See("2 of 2 selected")
+	bea.See("0 of 2 selected")
 	bea.See("claim your free prize")
 	bea.See("Invite " + invite[:3] + "…")
+	bea.Click("Select all")
 	bea.Click("Release members")
 	bea.See("Release 2 members?")
 	bea.Click("Cancel")

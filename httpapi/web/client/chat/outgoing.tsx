@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { CircleAlert, Clock } from "lucide";
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { ComposerFiles, describeProgress } from "../composer/files";
 import { SentStickers } from "../emoji/sticker";
 import { Markdown } from "../markdown/markdown";
@@ -10,6 +10,7 @@ import { Button } from "../parts/button";
 import { copyAndConfirm } from "../parts/clipboard";
 import { Icon } from "../parts/icon";
 import { StaffMark } from "../parts/staff-mark";
+import { useSecondsUntil } from "../parts/use-seconds-until";
 import type { FailureFacts } from "../sdk/failure";
 import { plainText } from "../state/draft";
 import { me } from "../state/me";
@@ -20,6 +21,7 @@ import { ownStaffAt } from "../state/staff";
 import { canSend } from "../state/storage-owner";
 import { previewUrl, removeFile, type Upload, uploadsOf } from "../state/upload";
 import { text } from "../text";
+import { formatWait } from "../text/duration";
 import { explainFacts } from "../text/failure";
 import { clock } from "../text/format";
 import * as css from "./message.module.css";
@@ -47,7 +49,8 @@ interface Props {
 
 /** A message that the server has not confirmed yet, or has refused. */
 export function OutgoingRow({ message, follows, isElsewhere }: Props) {
-  const { reason, state, nonce } = message;
+  const { reason, state, nonce, after, isLimited } = message;
+  const secondsLeft = useSecondsUntil(after);
   const files = uploadsOf(nonce);
   const failedFile = failedFileOf(nonce);
   const mayLackTextBox = lacksPermission(reason) && files.length === 0;
@@ -81,7 +84,7 @@ export function OutgoingRow({ message, follows, isElsewhere }: Props) {
         )}
         {state === "waiting" && !failedFile && (message.isDelayed || !canSend.value) && (
           <p class={css.note}>
-            {message.after && <SlowMode until={message.after} />}
+            {after && (isLimited ? text.message.tooFast(secondsLeft) : text.message.slowMode(secondsLeft))}
             <EditOrDiscard message={message} hasTextBox />
           </p>
         )}
@@ -89,8 +92,9 @@ export function OutgoingRow({ message, follows, isElsewhere }: Props) {
           <p class={own.refused} role="alert">
             <Icon of={CircleAlert} />
             <b>{text.trouble.refused}</b>
-            {reason && <span>{explainRefusal(reason)}</span>}
-            {reason && reason.errorCode !== "AUTOMOD_BLOCKED" && (
+            {reason && <span>{explainRefusal(isLimited ? { ...reason, retryAfterMs: 0 } : reason)}</span>}
+            {secondsLeft > 0 && <span aria-live="off">{text.trouble.tryAgainIn(formatWait(secondsLeft))}</span>}
+            {reason && reason.errorCode !== "AUTOMOD_BLOCKED" && secondsLeft === 0 && (
               <Button size="small" onClick={() => sendAgain(nonce)}>
                 {text.common.retry}
               </Button>
@@ -154,16 +158,6 @@ const Head = ({ message: { at, state, where } }: { message: Outgoing }) => (
     )}
   </header>
 );
-
-/** Counts down until slow mode lets a message through. */
-function SlowMode({ until }: { until: number }) {
-  const [, rerender] = useState(0);
-  useEffect(() => {
-    const timer = setInterval(() => rerender((n) => n + 1), 1000);
-    return () => clearInterval(timer);
-  }, []);
-  return <>{text.message.slowMode(Math.max(0, Math.ceil((until - Date.now()) / 1000)))}</>;
-}
 
 /** The progress of the files of a message, all together. */
 function UploadProgress({ message, files }: { message: Outgoing; files: readonly Upload[] }) {

@@ -4,6 +4,7 @@ import { Mark } from "../parts/bird";
 import { Button } from "../parts/button";
 import { HelpLink } from "../parts/help-link";
 import { Icon } from "../parts/icon";
+import { useSecondsUntil } from "../parts/use-seconds-until";
 import { isLogoutPending } from "../state/me";
 import { outbox } from "../state/outbox";
 import { text } from "../text";
@@ -65,12 +66,7 @@ export function ConnectionBar({ floating }: { floating?: boolean }) {
 
 /** Counts down until the client tries again. Screen readers do not announce it. */
 function NextTry({ at, afterward }: { at: number; afterward?: string }) {
-  const [now, setNow] = useState(Date.now());
-  useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), 1000);
-    return () => clearInterval(timer);
-  }, []);
-  const seconds = Math.ceil((at - now) / 1000);
+  const seconds = useSecondsUntil(at);
   return <span class={css.next}>{seconds > 0 ? text.trouble.nextTry(seconds) : afterward}</span>;
 }
 

@@ -3,6 +3,7 @@ import { Bookmark, Calendar, CheckCheck, Images, Inbox, Keyboard, LogOut, Search
 import type { ComponentType } from "preact";
 import { markEverythingRead } from "../community/community-menu";
 import { OverlayBoundary } from "../parts/boundary";
+import { loadCode } from "../parts/code";
 import { toastFailure } from "../parts/toast";
 import { requestLogout } from "../settings/logout";
 import { communities, communityOf } from "../state/community";
@@ -12,7 +13,6 @@ import { go, lastCommunity, pathOf, route } from "../state/route";
 import { actions, addAction, addShortcut } from "../state/shortcut";
 import { text } from "../text";
 import { Palette } from "./palette";
-import { Sheet } from "./sheet";
 import "./recent";
 import { openNext, openNextUnread } from "./walk";
 
@@ -60,9 +60,10 @@ actions.push({
 addShortcut(
   "Ctrl+/",
   () => text.find.shortcuts,
-  () => {
-    open.value = { Dialog: Sheet, key: Symbol() };
-  },
+  () =>
+    loadCode(async () => (await import("./sheet")).Sheet).then((Dialog) => {
+      open.value = { Dialog, key: Symbol() };
+    }, toastFailure),
   Keyboard,
 );
 addShortcut(

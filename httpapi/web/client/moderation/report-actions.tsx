@@ -102,11 +102,13 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
   const mayDelete = channelId && may("DELETE_ANY_MESSAGE", { id: channelId, communityId });
   const mayActOn = (id: string, permission: Action) =>
     !report.appeal && maySanction(permission, userOf(id) ?? { id }, communityId) && outranks(communityId, id);
-  const sanctionButton = (kind: Sanction, permission: Action) =>
+  // The flood began before its alert.
+  const floodStart = report.autoMod?.pushing ? Date.parse(report.createdAt) - 3_600_000 : undefined;
+  const sanctionButton = (kind: Sanction, permission: Action, cleanupSince?: number) =>
     userId &&
     mayActOn(userId, permission) && (
-      <Button size="small" onClick={() => openDialog(SanctionDialog, { communityId, userId, kind })}>
-        {text.moderation[kind]}
+      <Button size="small" onClick={() => openDialog(SanctionDialog, { communityId, userId, kind, cleanupSince })}>
+        {cleanupSince ? text.report.banAndCleanUp : text.moderation[kind]}
       </Button>
     );
   const remove = (id: string) =>
@@ -142,7 +144,7 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
         </Button>
       )}
       {sanctionButton("timeout", "TIMEOUT_USER")}
-      {sanctionButton("ban", "BAN_USER")}
+      {sanctionButton("ban", "BAN_USER", floodStart)}
     </>
   );
 }

@@ -56,6 +56,7 @@ export function ReportEntry(props: EntryProps) {
       {kind === "message" && !report.messageId && (
         <small>{report.ofThreadName ? text.report.nameGone : text.report.messageDeleted}</small>
       )}
+      {autoMod?.pushing && <p>{text.report.pushing}</p>}
       {autoMod && <p>{describeHits(autoMod, report.count)}</p>}
       {autoMod && report.evidence.length === 0 && <small>{text.report.onlyCounted}</small>}
       {raid && <p>{text.report.raidAccounts(raid.accounts)}</p>}

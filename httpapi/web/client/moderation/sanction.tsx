@@ -64,11 +64,13 @@ interface Props {
   /** In place of one user, newcomers who have joined since a time. */
   many?: { userIds: string[]; since: string; onDone: () => void };
   kind: Sanction;
+  /** The cleanup that is chosen at first reaches back at least to this time, in ms since 1970. */
+  cleanupSince?: number;
   onClose: () => void;
 }
 
 /** The dialog in which a moderator times out, kicks or bans one member or many. It explains the effects of each. */
-export function SanctionDialog({ communityId, userId = "", many, kind: initialKind, onClose }: Props) {
+export function SanctionDialog({ communityId, userId = "", many, kind: initialKind, cleanupSince, onClose }: Props) {
   const total = many?.userIds.length ?? 1;
   const name = many ? text.report.removed.accounts(total) : nameHere(userOf(userId));
   const summary = useMemberSummary(communityId, userId);
@@ -83,9 +85,7 @@ export function SanctionDialog({ communityId, userId = "", many, kind: initialKi
   const [timeoutSeconds, setTimeoutSeconds] = useState(many ? day : hour);
   const [banSeconds, setBanSeconds] = useState(0);
   const periods = many && kind === "ban" ? [...cleanupPeriods, 30 * day] : cleanupPeriods;
-  const [chosenHistory, setHistorySeconds] = useState(
-    many && initialKind === "ban" ? (Date.now() - Date.parse(many.since)) / 1000 : 0,
-  );
+  const [chosenHistory, setHistorySeconds] = useState(cleanupSince ? (Date.now() - cleanupSince) / 1000 : 0);
   const mayCleanUp = kind === "ban" || mayInCommunity("DELETE_ANY_MESSAGE", communityId);
   const historySeconds = mayCleanUp ? (periods.find((period) => period >= chosenHistory) ?? Math.max(...periods)) : 0;
   const [handled, setHandled] = useState(0);

@@ -2,6 +2,7 @@ import { X } from "lucide";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { TextArea, TextField } from "../parts/field";
+import { HelpLink } from "../parts/help-link";
 import * as css from "../parts/page.module.css";
 import { reveal } from "../parts/reveal";
 import { Row, Rows } from "../parts/rows";
@@ -57,6 +58,12 @@ export function Trigger(props: FieldsProps) {
       );
     case "MENTIONS":
       return <Limit {...props} label={text.autoMod.mentionLimit} hint={text.autoMod.mentionLimitHint} />;
+    case "ALLOWANCE":
+      return (
+        <p class={css.note}>
+          {text.autoMod.allowanceNote} <HelpLink to="limits#sending-limits" />
+        </p>
+      );
     case "REPEATS":
       return (
         <>
@@ -159,22 +166,25 @@ const AccountAge = ({ rule: { kind, accountAgeHours = 0 }, change }: FieldsProps
 /** What happens when a rule catches something. */
 export function Actions({ communityId, rule, change, errors }: FieldsProps) {
   const { timeoutSeconds = 0 } = rule;
+  const isAllowance = rule.kind === "ALLOWANCE";
   const timeouts = mayInCommunity("TIMEOUT_USER", communityId) ? [0, 60, 300, 600, 3600, 86_400, 604_800] : [0];
   return (
     <section class={css.section}>
-      <h2>{text.autoMod.actions}</h2>
+      <h2>{isAllowance ? text.autoMod.pushingActions : text.autoMod.actions}</h2>
       {errors.block && (
         <p class={css.error} role="alert" ref={reveal}>
           {errors.block}
         </p>
       )}
       <Rows>
-        <SwitchRow
-          label={text.autoMod.block}
-          hint={text.autoMod.blockHint}
-          checked={!!rule.block}
-          onChange={(block) => change({ block })}
-        />
+        {!isAllowance && (
+          <SwitchRow
+            label={text.autoMod.block}
+            hint={text.autoMod.blockHint}
+            checked={!!rule.block}
+            onChange={(block) => change({ block })}
+          />
+        )}
         {rule.kind === "REPEATS" && rule.block && (
           <SwitchRow
             label={text.guard.removeCopies}
@@ -190,7 +200,7 @@ export function Actions({ communityId, rule, change, errors }: FieldsProps) {
           onChange={(alert) => change({ alert })}
         />
       </Rows>
-      {rule.block && (
+      {rule.block && !isAllowance && (
         <TextField
           name="explanation"
           label={text.autoMod.explanation}

@@ -99,7 +99,9 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
         />
       </Rows>
       <Trigger key={resets} {...fields} />
-      <DryRunSection rule={rule} run={() => showingErrors(command("automod.dryRun", { communityId, rule }))} />
+      {rule.kind !== "ALLOWANCE" && (
+        <DryRunSection rule={rule} run={() => showingErrors(command("automod.dryRun", { communityId, rule }))} />
+      )}
       <Actions {...fields} />
       <Scope {...fields} />
       {ruleId && (

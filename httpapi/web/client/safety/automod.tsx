@@ -1,4 +1,4 @@
-import { AtSign, Copy, type IconNode, Link, Pencil, Plus, Ticket, UserPlus, WholeWord } from "lucide";
+import { AtSign, Copy, Gauge, type IconNode, Link, Pencil, Plus, Ticket, UserPlus, WholeWord } from "lucide";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useReloadWhenModerated } from "../moderation/moderated";
 import { IconButton } from "../parts/button";
@@ -23,6 +23,7 @@ const kinds: Record<Kind, { icon: IconNode; defaults?: Partial<AutoModRule> }> =
   LINKS: { icon: Link, defaults: { allowed: [location.hostname] } },
   INVITES: { icon: Ticket, defaults: { allowed: [location.hostname] } },
   MENTIONS: { icon: AtSign, defaults: { limit: 10 } },
+  ALLOWANCE: { icon: Gauge },
   REPEATS: { icon: Copy, defaults: { limit: 3, skipShort: true } },
   NEW_ACCOUNTS: { icon: UserPlus, defaults: { accountAgeHours: 24, block: false } },
 };
@@ -38,9 +39,9 @@ const newRule = (kind: Kind): AutoModRule => ({
   ...kinds[kind].defaults,
 });
 
-const describeActions = ({ block, alert, timeoutSeconds, removeCopies }: AutoModRule) =>
+const describeActions = ({ kind, block, alert, timeoutSeconds, removeCopies }: AutoModRule) =>
   [
-    block && text.autoMod.block,
+    block && (kind === "ALLOWANCE" ? text.autoMod.askToWait : text.autoMod.block),
     removeCopies && text.guard.removeCopies,
     alert && text.autoMod.alert,
     timeoutSeconds && text.autoMod.timeoutFor(formatDuration(timeoutSeconds)),

@@ -24,21 +24,24 @@ import { formatDuration } from "../text/duration";
 import { brief } from "../text/format";
 import { command, read } from "../wire/connection";
 import * as css from "./raid-review.module.css";
-import { openRaid, suspectsOf } from "./raid-selection";
 
 /** In minutes. */
 const periods = [10, 60, 1440, 7 * 1440, 30 * 1440];
 const sinceLastRaid = 0;
+/** After this time, in ms, a raid that no one has undone was probably a false alarm. */
+const raidLifetime = 3 * 86_400_000;
+
+/** The raid that is waiting for a moderator, if any. */
+export const openRaid = ({ lastRaid: raid }: RaidProtection) =>
+  raid && !raid.undoneAt && Date.now() - Date.parse(raid.detectedAt) < raidLifetime ? raid : undefined;
 
 /** The recent joins, of which a moderator sanctions or releases many at once. Only rows that match the search are affected. */
 export function RaidReview({ communityId, protection }: { communityId: string; protection: RaidProtection }) {
   const { lastRaid, holdUntil, settings } = protection;
-  const raid = openRaid(protection);
   const [chosenPeriod, setPeriod] = useState<number>();
-  const minutes = chosenPeriod ?? (raid ? sinceLastRaid : 60);
+  const minutes = chosenPeriod ?? (openRaid(protection) ? sinceLastRaid : 60);
   const [query, setQuery] = useState("");
-  /** Once the moderator has changed the selection, accounts that appear later aren't added to it. */
-  const [chosen, setChosen] = useState<ReadonlySet<string>>();
+  const [selection, setSelection] = useState<ReadonlySet<string>>(new Set());
   const key = JSON.stringify([minutes, lastRaid, holdUntil, settings]);
   const { rows, source, more } = usePages("members", key, async (offset = "0") => {
     const { newcomers, since, total } = await read("raid.review", { communityId, minutes, offset: Number(offset) });
@@ -46,7 +49,6 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
     return { rows: newcomers.map((row) => ({ ...row, since })), next: end < total ? `${end}` : undefined };
   });
   const since = rows?.[0]?.since ?? "";
-  const selection = chosen ?? (rows && raid?.since === since ? suspectsOf(raid, rows) : new Set<string>());
   const shown = rows?.filter((row) => matches(row, query)) ?? [];
   const shownIds = shown.map(({ user }) => user.id);
   const userIds = shownIds.filter((id) => selection.has(id));
@@ -55,7 +57,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
   const select = (ids: string[], isSelected: boolean) => {
     const next = new Set(selection);
     for (const id of ids) next[isSelected ? "add" : "delete"](id);
-    setChosen(next);
+    setSelection(next);
   };
   const onDone = () => {
     select(userIds, false);
@@ -68,7 +70,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
     toast(text.raid.released);
     onDone();
   };
-  // A raid's accounts are selected from the start, so one stray click would let them all in.
+  // After "Select all", one stray click would let a whole raid in.
   const confirmRelease = () =>
     openConfirm({
       title: text.raid.releaseTitle(userIds.length),
@@ -78,7 +80,12 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
     });
   const mayBan = mayInCommunity("BAN_USER", communityId);
   const sanction = (kind: Sanction) => () =>
-    openDialog(SanctionDialog, { kind, communityId, many: { userIds, since, onDone } });
+    openDialog(SanctionDialog, {
+      kind,
+      communityId,
+      many: { userIds, since, onDone },
+      cleanupSince: kind === "ban" ? Date.parse(since) : undefined,
+    });
   return (
     <section class={page.section}>
       <h2>{text.raid.review}</h2>

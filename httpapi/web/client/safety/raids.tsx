@@ -14,8 +14,7 @@ import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
-import { RaidReview } from "./raid-review";
-import { openRaid } from "./raid-selection";
+import { openRaid, RaidReview } from "./raid-review";
 import { lockdownDurations, NumberRow, RaidSettingsForm } from "./raid-settings";
 
 /** No event reports that a lockdown has begun or ended. In ms. */

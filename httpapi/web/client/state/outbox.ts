@@ -6,6 +6,7 @@ import { newUuid } from "../sdk/uuid";
 import { command, on, onResync, read } from "../wire/connection";
 import { hasUnstored } from "../wire/memory";
 import { refusals } from "../wire/refusal";
+import { channelOf } from "./channel";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { plainText, returnDraft } from "./draft";
 import { type DraftSpan, plainSpan } from "./draft-span";
@@ -42,8 +43,10 @@ export interface Outgoing {
   mayBeStored?: boolean;
   /** Its files had expired on the server, and were uploaded again. */
   hasNewFiles?: boolean;
-  /** Slow mode, or a withdrawal, delays the next request until this time, in ms since 1970. */
+  /** Slow mode, a sending limit or a withdrawal delays the next request until this time, in ms since 1970. */
   after?: number;
+  /** The delay is that of a sending limit. Moderators get a report about a user who keeps trying before its end. */
+  isLimited?: boolean;
   /** The event with the message has arrived before the reply to the request. */
   arrived?: boolean;
   reason?: FailureFacts;
@@ -109,7 +112,7 @@ function enqueue(message: Omit<Outgoing, "at" | "state">) {
 
 /** Sends a refused message again. */
 export function sendAgain(nonce: string) {
-  list.update(nonce, { state: "waiting", reason: undefined, hasNewFiles: false });
+  list.update(nonce, { state: "waiting", reason: undefined, after: undefined, hasNewFiles: false });
   sendAll();
 }
 
@@ -193,7 +196,7 @@ async function send(message: Outgoing): Promise<string | undefined> {
   const { nonce, reply, silent, sticker } = message;
   // The user may discard it at any time, also in another tab.
   const isWanted = () => (list.get(nonce)?.state ?? "withdrawn") !== "withdrawn";
-  list.update(nonce, { state: "sending", after: undefined, isDelayed: true, mayBeStored: true });
+  list.update(nonce, { state: "sending", after: undefined, isLimited: false, isDelayed: true, mayBeStored: true });
   try {
     const attachments = filesOf(nonce).flatMap(({ file }) => file ?? []);
     const spans = await resolveMentions(message.where, message.spans);
@@ -219,8 +222,11 @@ async function send(message: Outgoing): Promise<string | undefined> {
   return id;
 }
 
-function handleFailure({ nonce, mayBeStored, hasNewFiles }: Outgoing, failure: Failure): undefined {
-  if (failure.code === "slow_mode" && failure.retryAfterMs <= longestSlowMode) {
+function handleFailure({ nonce, where, mayBeStored, hasNewFiles }: Outgoing, failure: Failure): undefined {
+  if (failure.code === "slow_mode" && failure.errorCode !== "SLOWMODE") {
+    list.update(nonce, { mayBeStored });
+    waitForLimit(nonce, where, failure);
+  } else if (failure.code === "slow_mode" && failure.retryAfterMs <= longestSlowMode) {
     list.update(nonce, { state: "waiting", mayBeStored, after: Date.now() + failure.retryAfterMs });
   } else if (failure.errorCode === "ATTACHMENT_NOT_FOUND" && !hasNewFiles) {
     uploadAgain(nonce); // the server deletes files that no message has taken within a day
@@ -230,6 +236,27 @@ function handleFailure({ nonce, mayBeStored, hasNewFiles }: Outgoing, failure: F
     throw failure;
   } else list.update(nonce, { state: "refused", mayBeStored, reason: failure.facts });
 }
+
+/**
+ * Delays a message that was too fast, and otherwise refuses it, so that plain messages can overtake it. The same goes for
+ * the queued messages that the community's limit would refuse too.
+ */
+function waitForLimit(nonce: string, where: Conversation, { errorCode, retryAfterMs, facts }: Failure) {
+  const isTooFast = errorCode === "SENDING_TOO_FAST";
+  const change: Partial<Outgoing> = isTooFast ? { state: "waiting" } : { state: "refused", reason: facts };
+  const after = Date.now() + retryAfterMs;
+  const isAffected = (other: Outgoing) =>
+    other.state === "waiting" &&
+    isInLine(other) &&
+    channelOf(other.where.id)?.communityId === channelOf(where.id)?.communityId &&
+    (isTooFast || (errorCode === "TOO_MANY_LINKS" && hasLinkOrFile(other)));
+  // A second later, or two channels would try at once, and one of them too early.
+  for (const other of list.read().filter(isAffected))
+    list.update(other.nonce, { ...change, isLimited: true, after: after + 1000 });
+  list.update(nonce, { ...change, isLimited: true, after });
+}
+
+const hasLinkOrFile = ({ nonce, spans }: Outgoing) => filesOf(nonce).length > 0 || plainText(spans).includes("://");
 
 const mayPass = (failure: Failure) => failure.temporary || failure.status === 401;
 
@@ -269,7 +296,7 @@ function sendAll() {
 function releaseDelayed(channelId?: string) {
   const delayed = list
     .read()
-    .filter(({ state, after, where }) => state === "waiting" && after && (!channelId || where.id === channelId));
+    .filter((m) => m.state === "waiting" && m.after && !m.isLimited && (!channelId || m.where.id === channelId));
   for (const { nonce } of delayed) list.update(nonce, { after: undefined });
   if (delayed.length > 0) sendAll();
 }

@@ -12,3 +12,6 @@ export function formatDuration(seconds: number): string {
   const [unit, size] = units.find(([, size]) => seconds >= size && seconds % size === 0) ?? ["second", 1];
   return quantity(seconds / size, unit);
 }
+
+/** Formats the seconds that someone must wait. A long wait is rounded up to minutes. */
+export const formatWait = (seconds: number) => formatDuration(seconds > 90 ? Math.ceil(seconds / 60) * 60 : seconds);

@@ -2,6 +2,7 @@ import { Failure, type FailureFacts } from "../sdk/failure";
 import type { BrokenRule } from "../sdk/types";
 import { proxyFault } from "../wire/handshake";
 import { text } from ".";
+import { formatWait } from "./duration";
 import { textOfReason } from "./reasons";
 
 /** Explains anything that was thrown, in the user's language. */
@@ -11,7 +12,8 @@ export const explain = (thrown: unknown): string =>
 /** Explains a failure by the first that it has of these: a reason with a text, a broken rule, its kind. */
 export function explainFacts({ code, errorCode, details = {}, retryAfterMs = 0 }: FailureFacts): string {
   const own = errorCode && textOfReason(errorCode, details);
-  if (own) return own;
+  const wait = formatWait(Math.ceil(retryAfterMs / 1000));
+  if (own) return code === "slow_mode" && retryAfterMs ? `${own} ${text.trouble.tryAgainIn(wait)}` : own;
   const [broken] = details.brokenRules ?? [];
   if (broken) return explainRule(broken);
   switch (code) {
@@ -25,7 +27,7 @@ export function explainFacts({ code, errorCode, details = {}, retryAfterMs = 0 }
     case "new_version":
       return text.trouble.newVersion;
     case "slow_mode":
-      return text.trouble.slowMode(Math.ceil(retryAfterMs / 1000));
+      return text.trouble.slowModeWait(wait);
     case "timed_out":
       return text.trouble.timedOut;
     case "forbidden":

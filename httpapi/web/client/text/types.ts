@@ -706,6 +706,7 @@ export type Texts = {
       "LINKS": string;
       "INVITES": string;
       "MENTIONS": string;
+      "ALLOWANCE": string;
       "REPEATS": string;
       "NEW_ACCOUNTS": string;
       "scheduled": string;
@@ -748,6 +749,10 @@ export type Texts = {
         "name": string;
         "hint": string;
       };
+      "ALLOWANCE": {
+        "name": string;
+        "hint": string;
+      };
       "REPEATS": {
         "name": string;
         "hint": string;
@@ -773,12 +778,15 @@ export type Texts = {
     "allowedInvitesHint": (host: Value) => string;
     "mentionLimit": string;
     "mentionLimitHint": string;
+    "allowanceNote": string;
     "repeatLimit": string;
     "repeatLimitHint": string;
     "accountAge": string;
     "allAccounts": string;
     "youngerThan": (duration: Value) => string;
     "actions": string;
+    "pushingActions": string;
+    "askToWait": string;
     "block": string;
     "blockHint": string;
     "alert": string;
@@ -3059,6 +3067,7 @@ export type Texts = {
     "sendingFiles": (count: number) => string;
     "sendingPictures": (count: number) => string;
     "slowMode": (count: number) => string;
+    "tooFast": (count: number) => string;
     "stop": string;
     "edit": string;
     "discard": string;
@@ -3858,6 +3867,9 @@ export type Texts = {
     "END_BEFORE_START": string;
     "INVALID_SCHEDULE": string;
     "AUTOMOD_BLOCKED": (explanation: Value) => string;
+    "SENDING_TOO_FAST": string;
+    "TOO_MANY_LINKS": string;
+    "REPEATED_TOO_OFTEN": string;
     "autoModCauses": {
       "WORDS": string;
       "LINKS": string;
@@ -4113,6 +4125,8 @@ export type Texts = {
     "matched": (text: Value) => string;
     "hits": (count: number) => string;
     "blocked": string;
+    "pushing": string;
+    "banAndCleanUp": string;
     "notBlocked": string;
     "timedOutFor": (duration: Value) => string;
     "onlyCounted": string;
@@ -4928,7 +4942,6 @@ export type Texts = {
     "confirmLogout": string;
     "logoutDeletes": (count: number) => string;
     "loggedOut": string;
-    "slowMode": (count: number) => string;
     "timedOut": string;
     "noWriting": string;
     "noPermissionToWrite": string;
@@ -4936,6 +4949,7 @@ export type Texts = {
     "noPermissionToJoin": string;
     "slowModeOn": (duration: Value) => string;
     "slowModeWait": (duration: Value) => string;
+    "tryAgainIn": (duration: Value) => string;
     "channelGone": string;
     "channelGoneHint": string;
     "noAccessTo": (channel: Value) => string;
