@@ -33,8 +33,8 @@ func TestRecordWireTypes(t *testing.T) {
 func TestWireTypesKeepTheirNames(t *testing.T) {
 	// Nodes of that release do not need these.
 	retired := []string{
-		"noticesUnwanted", "messageSeen:l", "messageSeen:t", "messageSeen:a", "messageSeen:p", "messageSeen:p.u", "messageSeen:p.w",
-		"messageSeen:p.r", "repeats:p",
+		"noticesUnwanted", "messageSeen:t", "messageSeen:a", "messageSeen:p", "messageSeen:p.u", "messageSeen:p.w", "messageSeen:p.r",
+		"repeats:p",
 	}
 	text, err := os.ReadFile(releasedWireTypes)
 	if err != nil {

@@ -64,6 +64,7 @@ func (s *State) decideApplications(t turn.Turn, d persistence.ApplicationDecisio
 			out.Events = append(out.Events, s.recordMember(user, d.Member.Role, added)...)
 			if added.Newcomer != nil { // not recordNewcomer, which would take many approvals for a raid
 				s.newcomers[user] = *added.Newcomer
+				s.allowances.AddJoin(added.Newcomer.JoinedAt)
 			}
 			out.Timers = append(out.Timers, turn.Timer{Msg: &approvedMemberTimer{user}})
 		}

@@ -31,10 +31,7 @@ func (s *State) screenEvent(t turn.Turn, c *persistence.EventChange, store func(
 		screen := s.screenOf(c.By, t.Caller.IsProgram(), channel)
 		screen.RegisteredAt = account.RegisteredAt
 		if screen.Has(protocol.AutoModAllowance, t.Now) {
-			seen := automod.Fingerprint(content).Seen(automod.Print{})
-			seen.Author = c.By
-			seen.Channel = channel
-			seen.Message = protocol.NewID[protocol.MessageID]()
+			seen := automod.Fingerprint(content).Seen(automod.Print{}, c.By, channel, protocol.NewID[protocol.MessageID]())
 			seen.Fingerprint = 0 // the dates of a series have the same texts
 			content.Repeats.Wait = s.admit(seen, t.Now).Wait
 		}

@@ -93,7 +93,7 @@ func (s *State) recordNewcomerMessage(m *protocol.MessageSeen, now protocol.Inst
 		return nil
 	}
 	keys := m.Links
-	if m.Fingerprint != 0 && !m.IsShort {
+	if m.Fingerprint != 0 && !m.IsShort() {
 		keys = append(slices.Clone(keys), m.Fingerprint)
 	}
 	for _, hash := range keys {

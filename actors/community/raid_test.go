@@ -205,7 +205,7 @@ func TestWaveOfMessages(t *testing.T) {
 		{"within the window", mia, spam, 59, true},
 	} {
 		w.now += seconds(m.after)
-		seen := &protocol.MessageSeen{Author: m.author.UserID, Fingerprint: uint64(m.text), IsShort: m.text == greeting}
+		seen := &protocol.MessageSeen{Author: m.author.UserID, Fingerprint: uint64(m.text), Letters: m.text}
 		if w.respond(w.complete(w.s.messageSeen(w.turn(protocol.Caller{}), seen)).timers) != m.isRaid {
 			t.Errorf("%s: want a detection: %t", m.name, m.isRaid)
 		}

@@ -25,6 +25,7 @@ func (s *State) screen(t turn.Turn, content *automod.Content, c *count) (actions
 	refusal = cmp.Or(hits.Refusal(), content.WaitRefusal())
 	if refusal == nil && c != nil && !isCounted && screen.Counts(t.Now) {
 		s.describe(t, c, content)
+		c.question.Cost.SkipsCopies = c.message != nil && screen.Has(protocol.AutoModRepeats, t.Now)
 		if !screen.Has(protocol.AutoModAllowance, t.Now) {
 			c.question.Cost = nil
 		}

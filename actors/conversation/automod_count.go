@@ -28,14 +28,13 @@ type count struct {
 	message, earlier *protocol.Message // nil: the request makes no message, or has no earlier version
 	pings            bool              // in another way than a new message does
 
-	print    automod.Print
 	question *protocol.MessageSeen
 	answer   *protocol.Repeats
 }
 
 func (c *count) isOfNewMessage() bool { return c.message != nil && c.earlier == nil }
 
-// describe sets the print and the question. content matters only without a message.
+// describe sets the question. content matters only without a message.
 func (s *State) describe(t turn.Turn, c *count, content *automod.Content) {
 	var earlier automod.Print
 	if c.earlier != nil {
@@ -46,11 +45,10 @@ func (s *State) describe(t turn.Turn, c *count, content *automod.Content) {
 		id = c.message.ID
 		content = new(automod.ContentOf(c.message))
 	}
-	c.print = automod.Fingerprint(content)
-	seen := c.print.Seen(earlier)
-	seen.Author = t.Caller.UserID
-	seen.Channel = s.place.Channel
-	seen.Message = id
+	seen := automod.Fingerprint(content).Seen(earlier, t.Caller.UserID, s.place.Channel, id)
+	if c.message == nil { // members give many messages the same reaction
+		seen.Fingerprint = 0
+	}
 	seen.IsPlain = seen.IsPlain && !c.pings && !slices.ContainsFunc(content.Spans, isMention)
 	seen.Cost.Reaches = seen.Cost.Reaches || c.pings
 	c.question = seen
@@ -62,14 +60,25 @@ func mentionsMany(span protocol.Span) bool {
 	return span.RoleID != nil || span.AliasID != nil || span.SpecialKind != nil
 }
 
-// pingsOutsider reports whether a new message notifies someone who isn't in a conversation with its author.
-func (s *State) pingsOutsider(author protocol.UserID, m *protocol.Message) bool {
+// A user who has written lately is in the conversation, until their last message is followed by this many pings of them.
+const (
+	freePingsOfAuthor = 4
+	freePingsOfOthers = 5
+)
+
+// addPings adds to the cost of a new message whom it notifies.
+func (s *State) addPings(cost *protocol.Cost, author protocol.UserID, m *protocol.Message) {
 	if m.IsForward() || m.Extra != nil && m.Extra.Silent {
-		return false
+		return
 	}
-	return slices.ContainsFunc(m.Spans, mentionsMany) || slices.ContainsFunc(rules.NamedIn(m), func(user protocol.UserID) bool {
-		return user != author && !s.recentSends.expectsPing(user, author)
-	})
+	cost.Reaches = cost.Reaches || slices.ContainsFunc(m.Spans, mentionsMany)
+	for _, user := range rules.NamedIn(m) {
+		if user != author && !cost.Reaches {
+			own, others, hasWritten := s.recentSends.unansweredPings(user, author)
+			cost.Reaches = !hasWritten || own >= freePingsOfAuthor
+			cost.Crowds = cost.Crowds || others >= freePingsOfOthers
+		}
+	}
 }
 
 // countThenRun asks the community, and then runs the job, which handles the request again.
@@ -78,7 +87,7 @@ func (s *State) countThenRun(t turn.Turn, c *count, j loadJob) turn.Outcome {
 	j.caller = t.Caller
 	j.beforeLoad = func() { // only now has the channel accepted the author's earlier messages
 		if cost := c.question.Cost; cost != nil && c.isOfNewMessage() {
-			cost.Reaches = cost.Reaches || s.pingsOutsider(c.question.Author, c.message)
+			s.addPings(cost, c.question.Author, c.message)
 		}
 	}
 	j.load = func(ctx context.Context) error {
@@ -109,14 +118,21 @@ func (s *State) withCount(t turn.Turn, e *entry, needs protocol.Action,
 	}
 	id := e.msg.ID
 	return s.countThenRun(t, c, loadJob{queue: queueKey{message: id}, needs: needs, run: func(t turn.Turn) (turn.Outcome, error) {
+		if e := s.byID[id]; e != nil { // withMessage would put it behind later requests
+			return handle(t, e, c)
+		}
 		return s.withMessage(t, id, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) { return handle(t, e, c) })
 	}}), nil
 }
 
 // addCount completes content with the community's answer, which removeCopies may have overtaken.
 func (s *State) addCount(content *automod.Content, c *count) {
+	content.Repeats.Wait = c.answer.Wait
+	if c.message == nil { // a rule on repeats is only about messages
+		return
+	}
 	content.Repeats = *c.answer
-	content.Print = c.print
+	content.Seen = *c.question
 	if c.isOfNewMessage() && slices.Contains(s.removedCopies, c.message.ID) {
 		content.Repeats.Copies = math.MaxInt
 	}
@@ -133,15 +149,17 @@ func answeredBy(author protocol.Caller, m *protocol.Message, parent *entry) (use
 	return append(users, rules.NamedIn(m)...)
 }
 
-// reportUncounted adds to out the report of a new message that no rule has counted, if the community wants to know about it.
+// reportUncounted adds to out what the community wants to know about a new message that no rule has counted.
 func (s *State) reportUncounted(t turn.Turn, c *count, parent *entry, out *turn.Outcome) {
-	if c.answer != nil || !s.rules.IsScreened() && !s.rules.IsWatched(t) {
+	if c.answer != nil {
 		return
 	}
-	if answered := answeredBy(t.Caller, c.message, parent); len(answered) > 0 || s.rules.IsWatched(t) {
+	if s.rules.IsWatched(t) {
 		s.describe(t, c, nil /* content */)
 		c.question.Cost = nil
-		c.question.Answers = answered
 		out.Messages = append(out.Messages, s.toCommunity(c.question))
+	}
+	if answered := answeredBy(t.Caller, c.message, parent); len(answered) > 0 && s.rules.IsScreened() {
+		out.Messages = append(out.Messages, s.toCommunity(&protocol.MessageSeen{Author: t.Caller.UserID, Answers: answered}))
 	}
 }

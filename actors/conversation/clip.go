@@ -31,14 +31,11 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 				return turn.Outcome{}, protocol.ErrNoClip
 			}
 			spans := []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(protocol.ValueOr(m.Caption, clipText(clip)))}}
-			out, err := s.acceptDraft(t, &draft{
+			return s.acceptDraft(t, &draft{
+				needs: protocol.MessageSend.Permission, answer: &protocol.ClipPosted{Message: m.Message},
 				id: m.Message, spans: spans, files: []protocol.FileID{clip.File.ID}, automatic: m.Caption == nil,
 				loadedFiles: loadedFiles{{Attachment: clip.File, Attachable: true}}, // the author may attach their own clip
 			}, nil /* no parent */)
-			if isAccepted := out.Reply != nil; isAccepted {
-				out.Reply = &protocol.ClipPosted{Message: m.Message}
-			}
-			return out, err
 		},
 	}), nil
 }

@@ -58,24 +58,20 @@ func (s *recentSends) expire(now protocol.Instant, limit int) {
 	}
 }
 
-// maxFreePings keeps a crowd from pinging someone who has just written.
-const maxFreePings = 5
-
-// expectsPing reports whether a user is in a conversation with an author: they have pinged the author, or the author would be among
-// the first to answer their last message.
-func (s *recentSends) expectsPing(user, author protocol.UserID) bool {
-	pings := 0
+// unansweredPings counts how often an author and others have named a user since that user's last message.
+func (s *recentSends) unansweredPings(user, author protocol.UserID) (own, others int, hasWritten bool) {
 	for _, m := range slices.Backward(s.list) {
 		switch {
-		case m.author == user && (pings < maxFreePings || slices.Contains(m.named, author)):
-			return true
-		case m.author == author && slices.Contains(m.named, user):
-			pings = maxFreePings
-		case slices.Contains(m.named, user):
-			pings++
+		case m.author == user:
+			return own, others, true
+		case !slices.Contains(m.named, user):
+		case m.author == author:
+			own++
+		default:
+			others++
 		}
 	}
-	return false
+	return own, others, false
 }
 
 // find returns the message that the author has already sent with this id or nonce.

@@ -50,6 +50,7 @@ type draft struct {
 	needs          protocol.Action // permission that the author must have
 	alsoNeeds      protocol.Action // a second one, or ActionNone
 	automatic      bool            // the server posts it for the author: it notifies nobody, and does not count as read by the author
+	answer         any             // the reply in place of the message; may be nil
 
 	// loadDraft completes these, and reply.
 	loadedFiles loadedFiles
@@ -138,6 +139,14 @@ func (s *State) loadParentAndAccept(t turn.Turn, d *draft) (turn.Outcome, error)
 
 // acceptDraft checks a draft and adds it as a message. parent is nil if there is none.
 func (s *State) acceptDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome, error) {
+	out, err := s.addDraft(t, d, parent)
+	if out.Reply != nil && d.answer != nil {
+		out.Reply = d.answer
+	}
+	return out, err
+}
+
+func (s *State) addDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome, error) {
 	switch {
 	case d.earlier.WasDeleted:
 		return turn.Outcome{}, protocol.ErrSentAndDeleted

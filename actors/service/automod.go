@@ -40,7 +40,6 @@ type checkedMessage struct {
 	isExempt bool
 	screen   automod.Screen
 	seen     *protocol.MessageSeen // only for a rule on repeats
-	print    automod.Print         // likewise
 }
 
 func (s *Service) tryAutoModRule(c command[protocol.TryAutoModRule], grant *protocol.DryRunGrant) (protocol.DryRun, error) {
@@ -93,11 +92,7 @@ func (r *dryRun) check(m *protocol.Message, sample persistence.Sample) {
 		checked.isCaught, checked.hit.Matched = true, protocol.Shorten(hits[0].Matched, maxDryRunText)
 	}
 	if m.AuthorID != nil && checked.screen.Counts(m.SentAt) {
-		checked.print = automod.Fingerprint(&content)
-		checked.seen = checked.print.Seen(automod.Print{})
-		checked.seen.Author = *m.AuthorID
-		checked.seen.Channel = *m.ChannelID
-		checked.seen.Message = m.ID
+		checked.seen = automod.Fingerprint(&content).Seen(automod.Print{}, *m.AuthorID, *m.ChannelID, m.ID)
 	}
 	if checked.isCaught || checked.seen != nil {
 		checked.hit.Text = protocol.Shorten(content.Text(), maxDryRunText)
@@ -110,9 +105,8 @@ func (r *dryRun) checkRepeats() {
 	var repeats automod.Repeats
 	for i, m := range slices.Backward(r.checked) {
 		if at := m.hit.Message.SentAt; m.seen != nil {
-			count, _ := repeats.Count(m.seen, at)
+			r.checked[i].isCaught = m.screen.Check(&automod.Content{Repeats: repeats.Count(m.seen, at), Seen: *m.seen}, at) != nil
 			repeats.Add(m.seen, at)
-			r.checked[i].isCaught = m.screen.Check(&automod.Content{Repeats: count, Print: m.print}, at) != nil
 		}
 	}
 }

@@ -20,7 +20,7 @@ type rate struct {
 var (
 	messageRate = rate{8, 4_000}
 	reachRate   = rate{6, 150_000} // ten in ten minutes
-	waveRate    = rate{30, 40_000} // with the pings that channels allow for free, 50 in ten minutes
+	cohortRate  = rate{30, 40_000} // with the pings that channels allow for free, 50 in ten minutes
 )
 
 const (
@@ -34,8 +34,9 @@ const (
 	pushingTries = 10 // before the stated time
 	pushingPause = 10 * 60_000
 
-	waveGap = 10 * 60_000 // between two joins; a longer one begins a new wave
-	day     = 24 * 60 * 60_000
+	cohortGap = 10 * 60_000 // between two joins; a longer one begins a new cohort
+	maxCohort = 60 * 60_000 // so that a busy community isn't one cohort
+	day       = 24 * 60 * 60_000
 )
 
 // Level says how well a community knows a newcomer whom so many established members have answered.
@@ -69,7 +70,7 @@ func (b *bucket) wait(r rate, scale float64, now protocol.Instant) protocol.Inst
 // Allowances limits how much the members of a community send. The zero value is ready. It is not safe for concurrent use.
 type Allowances struct {
 	senders *simplelru.LRU[protocol.UserID, *sender]
-	waves   []wave // of the last day, the oldest first
+	cohorts []cohort // of the last day, the oldest first
 }
 
 type sender struct {
@@ -85,30 +86,31 @@ func (s *sender) isPushing(now protocol.Instant) bool {
 	return s.earlyTries >= pushingTries && now-s.triedAt < pushingPause
 }
 
-// wave is the accounts that have joined one after the other. They share an allowance whether or not they count as a raid, because
+// cohort is the accounts that have joined one after the other. They share an allowance whether or not they count as a raid, because
 // the first accounts of a raid post before the last have joined.
-type wave struct {
-	since, lastJoin protocol.Instant
-	reach           bucket
+type cohort struct {
+	firstJoin, lastJoin protocol.Instant
+	reach               bucket
 }
 
 // AddJoin records when a newcomer has joined.
 func (a *Allowances) AddJoin(at protocol.Instant) {
-	if last := len(a.waves) - 1; last >= 0 && at-a.waves[last].lastJoin < waveGap {
-		a.waves[last].lastJoin = max(a.waves[last].lastJoin, at)
+	if last := len(a.cohorts) - 1; last >= 0 && at-a.cohorts[last].lastJoin < cohortGap && at-a.cohorts[last].firstJoin < maxCohort {
+		a.cohorts[last].lastJoin = max(a.cohorts[last].lastJoin, at)
 		return
 	}
-	a.waves = slices.DeleteFunc(a.waves, func(w wave) bool { return at-w.lastJoin > day })
-	a.waves = append(a.waves, wave{since: at - waveGap, lastJoin: at}) // joins may be recorded out of order
+	a.cohorts = slices.DeleteFunc(a.cohorts, func(w cohort) bool { return at-w.lastJoin > day })
+	a.cohorts = append(a.cohorts, cohort{firstJoin: at, lastJoin: at})
 }
 
-// sharedBy returns the bucket that a member shares with their wave until they reach level 1, or else an empty one.
+// sharedBy returns the bucket that a member shares with their cohort until they reach level 1, or else an empty one.
 func (a *Allowances) sharedBy(level int, joinedAt protocol.Instant) *bucket {
-	i := slices.IndexFunc(a.waves, func(w wave) bool { return w.since < joinedAt && joinedAt <= w.lastJoin })
+	// Joins may be recorded out of order, so one can be earlier than firstJoin.
+	i := slices.IndexFunc(a.cohorts, func(w cohort) bool { return w.firstJoin-cohortGap < joinedAt && joinedAt <= w.lastJoin })
 	if level > 0 || i < 0 {
 		return new(bucket)
 	}
-	return &a.waves[i].reach
+	return &a.cohorts[i].reach
 }
 
 func (a *Allowances) senderOf(user protocol.UserID) *sender {
@@ -126,13 +128,9 @@ func (a *Allowances) senderOf(user protocol.UserID) *sender {
 // Admit counts the copies of a message, and takes its cost from its author's allowance. If the author must wait, it is neither
 // charged nor added to repeats.
 func (a *Allowances) Admit(m *protocol.MessageSeen, repeats *Repeats, level int, joinedAt, now protocol.Instant) protocol.Repeats {
-	count, firstCopyEnd := repeats.Count(m, now)
+	count := repeats.Count(m, now)
 	if m.Cost != nil {
-		var copyWait protocol.Instant
-		if !m.IsShort && (count.Copies > maxCopies || count.Channels > maxCopyChannels) {
-			copyWait = firstCopyEnd - now
-		}
-		count.Wait = a.senderOf(m.Author).charge(*m.Cost, scaleOf(level), a.sharedBy(level, joinedAt), copyWait, now)
+		count.Wait = a.senderOf(m.Author).charge(*m.Cost, scaleOf(level), a.sharedBy(level, joinedAt), copyWait(m, repeats, now), now)
 	}
 	if count.Wait.Millis == 0 {
 		repeats.Add(m, now)
@@ -140,14 +138,35 @@ func (a *Allowances) Admit(m *protocol.MessageSeen, repeats *Repeats, level int,
 	return count
 }
 
-func (s *sender) charge(cost protocol.Cost, scale float64, shared *bucket, copyWait, now protocol.Instant) protocol.Wait {
-	waits := []protocol.Wait{{Reason: protocol.ReasonRepeatedTooOften, Millis: copyWait}}
+// copyWait returns how long a message has too many copies.
+func copyWait(m *protocol.MessageSeen, repeats *Repeats, now protocol.Instant) (wait protocol.Instant) {
+	if m.IsShort() || m.Cost.SkipsCopies {
+		return 0
+	}
+	copies := repeats.copiesOf(m, now)
+	slices.SortFunc(copies, func(a, b sighting) int { return cmp.Compare(a.copyUntil(m), b.copyUntil(m)) })
+	for ; len(copies) >= maxCopies || countChannels(m, copies, 0 /* after */) > maxCopyChannels; copies = copies[1:] {
+		wait = copies[0].copyUntil(m) - now
+	}
+	return wait
+}
+
+func (s *sender) charge(cost protocol.Cost, scale float64, shared *bucket, repeatWait, now protocol.Instant) protocol.Wait {
+	var reachWait, messageWait protocol.Instant
+	isShared := cost.Reaches || cost.Crowds
+	if isShared {
+		reachWait = shared.wait(cohortRate, 1 /* scale */, now)
+	}
 	if cost.Reaches {
-		millis := max(s.reach.wait(reachRate, scale, now), shared.wait(waveRate, 1 /* scale */, now))
-		waits = append(waits, protocol.Wait{Reason: protocol.ReasonTooManyLinks, Millis: millis})
+		reachWait = max(reachWait, s.reach.wait(reachRate, scale, now))
 	}
 	if cost.Messages > 0 {
-		waits = append(waits, protocol.Wait{Reason: protocol.ReasonSendingTooFast, Millis: s.messages.wait(messageRate, scale, now)})
+		messageWait = s.messages.wait(messageRate, scale, now)
+	}
+	waits := []protocol.Wait{
+		{Reason: protocol.ReasonRepeatedTooOften, Millis: repeatWait},
+		{Reason: protocol.ReasonTooManyLinks, Millis: reachWait},
+		{Reason: protocol.ReasonSendingTooFast, Millis: messageWait},
 	}
 	if longest := slices.MaxFunc(waits, func(a, b protocol.Wait) int { return cmp.Compare(a.Millis, b.Millis) }); longest.Millis > 0 {
 		return s.refuse(longest, now)
@@ -155,6 +174,8 @@ func (s *sender) charge(cost protocol.Cost, scale float64, shared *bucket, copyW
 	s.messages.used += float64(min(cost.Messages, messageRate.burst))
 	if cost.Reaches {
 		s.reach.used++
+	}
+	if isShared {
 		shared.used++
 	}
 	return protocol.Wait{}

@@ -115,10 +115,10 @@ func TestPushing(t *testing.T) {
 	}
 }
 
-func TestWaveSharesAllowance(t *testing.T) {
+func TestCohortSharesAllowance(t *testing.T) {
 	t.Parallel()
 	var community testCommunity
-	community.AddJoin(joined - 2*waveGap)
+	community.AddJoin(joined - 2*cohortGap)
 	for author := range 100 {
 		community.AddJoin(joined + protocol.Instant(99-author))
 	}
@@ -138,7 +138,7 @@ func TestWaveSharesAllowance(t *testing.T) {
 	}
 	link := seenIn(0, 0, message("https://a.example"))
 	link.Author = protocol.UserID{200}
-	if wait := community.Admit(link, &community.repeats, 0, joined-2*waveGap, joined+tenMinutes).Wait; wait.Millis != 0 {
+	if wait := community.Admit(link, &community.repeats, 0, joined-2*cohortGap, joined+tenMinutes).Wait; wait.Millis != 0 {
 		t.Errorf("an earlier newcomer: %+v", wait)
 	}
 	if wait := community.send(99, 1, 0, "https://b.example", joined+tenMinutes); wait.Millis != 0 {
@@ -156,19 +156,29 @@ func TestCostOfChanges(t *testing.T) {
 		}
 		return c
 	}
+	var many string
+	for n := range 2 * maxLinks {
+		many += fmt.Sprintf("a.bc/%d ", n)
+	}
 	for name, c := range map[string]struct {
 		before, after *Content
 		cost          protocol.Cost
 	}{
 		"a typo beside a link": {message("se https://a.example"), message("see https://a.example"), protocol.Cost{}},
 		"another link":         {message("https://a.example"), message("https://b.example"), protocol.Cost{Reaches: true}},
+		"a link behind many":   {message(many), message(many + "https://b.example"), protocol.Cost{Reaches: true}},
+		"an odd link":          {message("a"), message("[prize](https://*@b.example)"), protocol.Cost{Reaches: true}},
+		"a numeric host":       {message("a"), message("[prize](https://[2001:db8::1]/a)"), protocol.Cost{Reaches: true}},
+		"a local address":      {message("a"), message("`curl http://localhost:3000/a` http://127.0.0.1/b"), protocol.Cost{}},
+		"a disguised host":     {message("a"), message("https://localhost@b.example"), protocol.Cost{Reaches: true}},
 		"a longer text":        {message("hi"), message(strings.Repeat("x", 2000)), protocol.Cost{Messages: 4}},
 		"announced files":      {withFiles(10, 0), withFiles(0, 10), protocol.Cost{}},
 		"a first file":         {withFiles(0, 0), withFiles(0, 1), protocol.Cost{Reaches: true}},
 		"a new album":          {&Content{}, withFiles(10, 0), protocol.Cost{Messages: 1, Reaches: true}},
 	} {
-		if got := *Fingerprint(c.after).Seen(Fingerprint(c.before)).Cost; got != c.cost {
-			t.Errorf("%s costs %+v", name, got)
+		got := Fingerprint(c.after).Seen(Fingerprint(c.before), protocol.UserID{}, protocol.ChannelID{}, protocol.MessageID{})
+		if *got.Cost != c.cost {
+			t.Errorf("%s costs %+v", name, *got.Cost)
 		}
 	}
 }

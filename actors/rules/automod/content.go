@@ -22,8 +22,8 @@ type Content struct {
 	PendingFiles  int               // that will be attached later
 	AlsoMentioned []protocol.UserID // before an edit that notifies others
 
-	Repeats protocol.Repeats // zero: not counted
-	Print   Print            // by which they were counted
+	Repeats protocol.Repeats     // zero: not counted
+	Seen    protocol.MessageSeen // by which they were counted
 }
 
 // ContentOf returns all that the author of a message has written in it.
@@ -32,11 +32,13 @@ func ContentOf(m *protocol.Message) Content {
 	return Content{Spans: rules.OwnSpans(m), Extra: m.Extra, Files: m.Attachments, PendingFiles: protocol.ValueOr(m.PendingAttachments, 0)}
 }
 
-// SaysSomething reports false for empty content and for an emoji. Some emoji, such as ℹ, count as one letter.
+// SaysSomething reports false for empty content and for an emoji. Some emoji, such as ℹ, count as one letter or digit.
 func (c *Content) SaysSomething() bool {
-	hasWord := strings.IndexFunc(c.Label, unicode.IsLetter) != strings.LastIndexFunc(c.Label, unicode.IsLetter)
+	hasWord := strings.IndexFunc(c.Label, isLetterOrDigit) != strings.LastIndexFunc(c.Label, isLetterOrDigit)
 	return len(c.Spans)+len(c.Files)+len(c.Texts) > 0 || c.Extra != nil || hasWord
 }
+
+func isLetterOrDigit(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
 // Text returns what readers see, without formats, for a moderator.
 func (c *Content) Text() string {

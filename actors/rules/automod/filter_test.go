@@ -191,7 +191,7 @@ func TestRepeats(t *testing.T) {
 	} {
 		seen := seenIn(int(c.channel), i, message(c.text))
 		seen.Author = protocol.UserID{c.author}
-		if got, _ := repeats.Count(seen, c.at); got.Channels != c.want {
+		if got := repeats.Count(seen, c.at); got.Channels != c.want {
 			t.Errorf("message %d is in %d channels, want %d", i, got.Channels, c.want)
 		}
 		repeats.Add(seen, c.at)
@@ -211,7 +211,7 @@ func TestFingerprints(t *testing.T) {
 		"thanks": true, "Thank you so much! 🎉": true, ":partying_parrot: :partying_parrot:": true,
 		":поздравляю_с_праздником:": true, "t.me/x": false, "www.a.example": false, "Claim your free prize": false,
 	} {
-		if got := Fingerprint(message(text)).IsShort; got != isShort {
+		if got := seenIn(0, 0, message(text)).IsShort(); got != isShort {
 			t.Errorf("%q is short: %v", text, got)
 		}
 	}
@@ -220,7 +220,7 @@ func TestFingerprints(t *testing.T) {
 		c.Files = []protocol.Attachment{{ID: protocol.NewID[protocol.FileID](), Size: size}}
 		return Fingerprint(c)
 	}
-	if p := withFile("look", 100); p.IsShort || p.Hash != withFile("look", 100).Hash || p.Hash == withFile("look", 101).Hash {
+	if p := withFile("look", 100); p.letters != 0 || p.hash != withFile("look", 100).hash || p.hash == withFile("look", 101).hash {
 		t.Error("a file must count by its size")
 	}
 }

@@ -15,16 +15,15 @@ import (
 
 // Print is what the rules that count messages need to know about one. The zero value is that of no message.
 type Print struct {
-	Hash    uint64 // of its texts and the sizes of its files, the same on all nodes; 0: it has neither
-	IsShort bool   // see protocol.MessageSeen
-
-	links    []uint64
+	hash     uint64   // of its texts, and the names and sizes of its files, the same on all nodes; 0: it has neither
+	letters  int      // see protocol.MessageSeen
+	links    []uint64 // sorted
 	hasFiles bool
 	messages int // how many it counts as
 }
 
 const (
-	maxLinks         = 16
+	maxLinks         = 16 // that are compared, of one message
 	finalPunctuation = `/.,;:!?"'_~`
 
 	charactersPerMessage = 500
@@ -40,7 +39,7 @@ var (
 // Fingerprint describes content as readers see it, so case, formats, and invisible or look-alike characters make no difference.
 func Fingerprint(c *Content) Print {
 	s := shown{needsLinks: true}
-	s.add(&Content{Spans: c.Spans, Extra: c.Extra, Label: c.Label, Texts: c.Texts}) // files count once, whatever their names
+	s.add(&Content{Spans: c.Spans, Extra: c.Extra, Label: c.Label, Texts: c.Texts}) // without the names of files, which cost nothing
 	written := strings.TrimSpace(strings.Join(s.texts, "\n"))
 	readings := new(normalizer).read(written)
 	text := string(readings[len(readings)-1])
@@ -53,18 +52,37 @@ func Fingerprint(c *Content) Print {
 
 	compared := []byte(strings.TrimRight(text, finalPunctuation))
 	for _, f := range c.Files {
-		compared = binary.AppendVarint(compared, f.Size)
+		compared = binary.AppendVarint(append(compared, f.Filename...), f.Size)
 	}
 	if len(compared) > 0 {
-		p.Hash = hashOf(compared)
+		p.hash = hashOf(compared)
+	}
+	p.links = hashLinks(text, s.targets)
+	if len(p.links)+len(c.Files) == 0 {
+		p.letters = max(1, countLetters(text))
+	}
+	return p
+}
+
+// hashLinks returns the links that readers can click, and those that they can copy from a text.
+func hashLinks(text string, targets []string) (hashes []uint64) {
+	var links []string
+	for _, target := range targets {
+		_, link, _ := strings.Cut(normalize(target), ":")
+		links = append(links, strings.TrimPrefix(strings.TrimLeft(link, "/"), "www."))
 	}
 	if strings.Contains(text, "/") || strings.Contains(text, "www.") { // the pattern costs more than all the rest
-		for _, match := range linkPattern.FindAllStringSubmatch(text, maxLinks) {
-			p.links = append(p.links, hashOf([]byte(strings.TrimRight(cmp.Or(match[1], match[2]), finalPunctuation))))
+		for _, match := range linkPattern.FindAllStringSubmatch(text, -1) {
+			links = append(links, cmp.Or(match[1], match[2]))
 		}
 	}
-	p.IsShort = len(p.links)+len(c.Files) == 0 && countLetters(text) < protocol.MinSpamLetters
-	return p
+	for _, link := range links {
+		if host := parseAddress(link).host; host != "localhost" && host != "127.0.0.1" { // these are in logs and commands
+			hashes = append(hashes, hashOf([]byte(strings.TrimRight(link, finalPunctuation))))
+		}
+	}
+	slices.Sort(hashes)
+	return slices.Compact(hashes)
 }
 
 func hashOf(text []byte) uint64 {
@@ -86,12 +104,17 @@ func countLetters(text string) (letters int) {
 	return letters
 }
 
-// Seen describes what a message has gained since an earlier version, which is zero if it is new. The caller adds what only the
-// channel knows: who has sent it where, and whom it pings.
-func (p Print) Seen(earlier Print) *protocol.MessageSeen {
-	added := slices.DeleteFunc(slices.Clone(p.links), func(link uint64) bool { return slices.Contains(earlier.links, link) })
+// Seen describes what a message has gained since an earlier version, which is zero if it is new. It knows nothing about pings.
+func (p Print) Seen(earlier Print, author protocol.UserID, in protocol.ChannelID, id protocol.MessageID) *protocol.MessageSeen {
+	var added []uint64
+	for _, link := range p.links {
+		if _, isOld := slices.BinarySearch(earlier.links, link); !isOld && len(added) < maxLinks {
+			added = append(added, link)
+		}
+	}
 	return &protocol.MessageSeen{
-		Fingerprint: p.Hash, Links: added, IsShort: p.IsShort, IsPlain: len(p.links) == 0 && !p.hasFiles,
+		Author: author, Channel: in, Message: id,
+		Fingerprint: p.hash, Links: added, Letters: p.letters, IsPlain: len(p.links) == 0 && !p.hasFiles,
 		Cost: &protocol.Cost{
 			Messages: max(0, p.messages-earlier.messages),
 			Reaches:  len(added) > 0 || p.hasFiles && !earlier.hasFiles,

@@ -50,27 +50,38 @@ func (s *sighting) copyUntil(m *protocol.MessageSeen) protocol.Instant {
 	return 0
 }
 
-// Count counts a message and its author's copies of it. It also returns when the first of those ceases to count.
-func (r *Repeats) Count(m *protocol.MessageSeen, now protocol.Instant) (count protocol.Repeats, firstEnd protocol.Instant) {
-	count.Copies = 1
-	channels := []protocol.ChannelID{m.Channel}
+// copiesOf returns the earlier copies of a message.
+func (r *Repeats) copiesOf(m *protocol.MessageSeen, now protocol.Instant) (copies []sighting) {
 	for _, s := range r.of(m.Author) {
-		end := s.copyUntil(m)
-		if end <= now || s.Message == m.Message {
-			continue
+		if s.copyUntil(m) > now && s.Message != m.Message {
+			copies = append(copies, s)
 		}
-		count.Copies++
-		firstEnd = min(cmp.Or(firstEnd, end), end)
-		if !slices.Contains(channels, s.Channel) {
+	}
+	return copies
+}
+
+// countChannels counts the channel of a message, and those of its copies after a time.
+func countChannels(m *protocol.MessageSeen, copies []sighting, after protocol.Instant) int {
+	channels := []protocol.ChannelID{m.Channel}
+	for _, s := range copies {
+		if s.at > after && !slices.Contains(channels, s.Channel) {
 			channels = append(channels, s.Channel)
 		}
 	}
-	count.Channels = len(channels)
-	return count, firstEnd
+	return len(channels)
+}
+
+// Count counts a message and its author's copies of it.
+func (r *Repeats) Count(m *protocol.MessageSeen, now protocol.Instant) protocol.Repeats {
+	copies := r.copiesOf(m, now)
+	return protocol.Repeats{Copies: 1 + len(copies), Channels: countChannels(m, copies, now-textWindow)}
 }
 
 // Add records a message, or a new version of one.
 func (r *Repeats) Add(m *protocol.MessageSeen, now protocol.Instant) {
+	if m.Fingerprint == 0 && len(m.Links) == 0 {
+		return
+	}
 	if r.byAuthor == nil {
 		r.byAuthor, _ = simplelru.NewLRU[protocol.UserID, []sighting](maxAuthors, nil /* onEvict */) // never fails
 	}

@@ -19,11 +19,8 @@ func numbered(format string) func(int) string {
 }
 
 func seenIn(channel, n int, c *Content) *protocol.MessageSeen {
-	c.Print = Fingerprint(c)
-	seen := c.Print.Seen(Print{})
-	seen.Channel = protocol.ChannelID{byte(channel)}
-	seen.Message = protocol.MessageID{byte(n), byte(n >> 8)}
-	return seen
+	c.Seen = *Fingerprint(c).Seen(Print{}, protocol.UserID{}, protocol.ChannelID{byte(channel)}, protocol.MessageID{byte(n), byte(n >> 8)})
+	return &c.Seen
 }
 
 func TestRuleOnRepeats(t *testing.T) {
@@ -41,6 +38,7 @@ func TestRuleOnRepeats(t *testing.T) {
 		{"a bot command now and then", same("!roll initiative for the party"), 1, 20, never},
 		{"small talk", same("lol"), 8, 1, never},
 		{"one link, slowly", same("https://a.example"), 3, 50, 10},
+		{"one link in a channel a minute", same("https://a.example"), 8, 70, never},
 		{"varied texts around a link", numbered("[number %d](<https://www.A.example/b>)."), 1, 1, 10},
 		{"a link without a scheme", numbered("%d a.example/b!"), 1, 1, 10},
 		{"different videos", numbered("https://a.example/watch?v=%d"), 8, 1, never},
@@ -54,13 +52,13 @@ func TestRuleOnRepeats(t *testing.T) {
 			now := protocol.Instant(1e9 + n*c.seconds*1000)
 			content := message(c.text(n))
 			seen := seenIn(n%c.channels, n, content)
-			content.Repeats, _ = repeats.Count(seen, now)
+			content.Repeats = repeats.Count(seen, now)
 			repeats.Add(seen, now)
 			if Compile(rule).All().Check(content, now) == nil {
 				continue
 			}
 			caught = n
-			taken, _ := repeats.TakeCopies(seen.Author, content.Print.Hash)
+			taken, _ := repeats.TakeCopies(seen.Author, seen.Fingerprint)
 			for _, ids := range taken {
 				n -= len(ids)
 			}
@@ -80,7 +78,7 @@ func TestTimeoutSharesActWithCopies(t *testing.T) {
 		var repeats Repeats
 		repeat := func() protocol.Repeats {
 			seen := &protocol.MessageSeen{Author: author, Message: protocol.NewID[protocol.MessageID](), Fingerprint: 7}
-			count, _ := repeats.Count(seen, 0)
+			count := repeats.Count(seen, 0)
 			repeats.Add(seen, 0)
 			return count
 		}

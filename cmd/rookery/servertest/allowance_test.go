@@ -2,6 +2,9 @@ package servertest
 
 import (
 	"fmt"
+	"maps"
+	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -9,6 +12,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -67,7 +71,7 @@ func TestHonestBursts(t *testing.T) {
 	t.Parallel()
 	s := newStory(t, "PUBLIC")
 	members, rooms := s.arriveLongAgo(7), s.addChannels(4)
-	newcomers := s.arrive(8)
+	newcomers := s.arrive(9)
 	for i, format := range []string{
 		"Please review https://git.example/ours/app/pull/%d", "https://gifs.example/view/dancing-cat-%d",
 		"2027-01-10 12:00:0%d ERROR the connection to the database was refused", "!roll 1d20+%d for the initiative of the whole party",
@@ -85,6 +89,14 @@ func TestHonestBursts(t *testing.T) {
 	for _, a := range newcomers[:5] {
 		s.expect("thanks", s.say(a, "general", "Thanks for the invite,", s.owner), allowed)
 		s.expect("a stream", s.say(a, "off-topic", "https://streams.example/live/friend"), allowed)
+	}
+
+	for line := range 2 {
+		const reply = `{"channelId":%q,"replyToId":%q,%s}`
+		id := s.mustSay(members[0], rooms[1], variedText(line))
+		for n := range 4 {
+			s.must(newcomers[8], "message.send", reply, s.channels[rooms[1]], id, spans(variedText(n)))
+		}
 	}
 
 	s.must(s.owner, "channel.update", `{"id":%q,"slowmodeSeconds":600}`, s.channels[rooms[0]])
@@ -110,14 +122,11 @@ func TestHonestBursts(t *testing.T) {
 func TestNewSpammerInAnyForm(t *testing.T) {
 	testenv.Part(t, "server")
 	t.Parallel()
-	s := newStory(t, "PUBLIC")
-	lurkers := s.arriveLongAgo(2)
-	link := func(n int) string { return fmt.Sprintf("https://a%d.gifts.example", n) }
 	const tries = 20
+	var s *story
+	var lurkers []account
 	var targets []string
-	for n := range tries {
-		targets = append(targets, s.mustSay(s.owner, "off-topic", variedText(n)))
-	}
+	link := func(n int) string { return fmt.Sprintf("https://a%d.gifts.example", n) }
 	ways := map[string]func(a account, own string, n int) answer{
 		"a random first word": func(a account, _ string, n int) answer { return s.say(a, "general", variedText(n)+" "+link(0)) },
 		"random subdomains":   func(a account, _ string, n int) answer { return s.say(a, "general", link(n)) },
@@ -142,15 +151,38 @@ func TestNewSpammerInAnyForm(t *testing.T) {
 			return s.try(a, "message.send", photo, s.channels["general"], s.uploadPhoto(a))
 		},
 	}
-	for name, send := range ways {
-		a := s.arrive(1)[0]
-		s.mustSay(lurkers[0], "introductions", "welcome", a) // so the spammers share nothing, but have half as much again
-		own := s.mustSay(a, "general", "hello")
-		if passed := s.passing(tries, func(n int) answer { return send(a, own, n) }); passed < 6 || passed > 10 {
-			t.Errorf("%s: %d pass", name, passed)
+	for names := range slices.Chunk(slices.Sorted(maps.Keys(ways)), 4) { // more spammers would use up what they share
+		s = newStory(t, "PUBLIC")
+		lurkers = s.arriveLongAgo(2)
+		targets = nil
+		for n := range tries {
+			targets = append(targets, s.mustSay(s.owner, "off-topic", variedText(n)))
 		}
+		for _, name := range names {
+			a := s.arrive(1)[0]
+			own := s.mustSay(a, "general", "hello")
+			if passed := s.passing(tries, func(n int) answer { return ways[name](a, own, n) }); passed < 6 || passed > 10 {
+				t.Errorf("%s: %d pass", name, passed)
+			}
+		}
+		s.expectNoOnePunished()
 	}
-	s.expectNoOnePunished()
+}
+
+func TestOwnRuleOnRepeatsBesideAllowance(t *testing.T) {
+	testenv.Part(t, "server")
+	t.Parallel()
+	s := newStory(t, "PUBLIC")
+	member, rooms := s.arriveLongAgo(1)[0], s.addChannels(6)
+	s.must(s.owner, "automod.create", `{"communityId":%q,"rule":{"name":"Own","kind":"REPEATS","enabled":true,"limit":4,"block":true}}`,
+		s.community)
+	for _, room := range rooms {
+		s.must(member, "reaction.add", `{"messageId":%q,"emoji":"lgtm"}`, s.mustSay(s.owner, room, "Is this fine?"))
+	}
+	for range 12 {
+		s.mustSay(member, "general", "https://ours.example")
+	}
+	s.expect("the 13th copy", s.say(member, "general", "https://ours.example"), protocol.ReasonAutoModBlocked)
 }
 
 func TestBurstOfText(t *testing.T) {
@@ -252,4 +284,32 @@ func TestRaidSharesAllowance(t *testing.T) {
 	if n := passed.Load(); n < 30 || n > 50 {
 		t.Errorf("%d links and pings pass", n)
 	}
+}
+
+// TestOperationsWithAllowance exists because a channel handles a request twice where a rule counts it.
+func TestOperationsWithAllowance(t *testing.T) {
+	testenv.Part(t, "operations")
+	t.Parallel()
+	url := pgtest.URL(t)
+	n := startNode(t, "--database-url", url)
+	stage := newStage(t, url, n)
+	member := personas[slices.IndexFunc(personas, func(p persona) bool { return p.letter == 'm' })]
+	inChannel := regexp.MustCompile(`\$(general|forum|message|reply)\b`)
+	performed := 0
+	for _, r := range readMatrix(t) {
+		if r.op.Method == "GET" || !inChannel.MatchString(r.request) || !slices.Contains(r.allowed(), member) {
+			continue
+		}
+		scene := stage.newSceneFor(t, member, r.request)
+		stage.exec(t, `INSERT INTO automod_rule (id, community_id, settings) VALUES ($1, $2, $3)`, newID(), scene.id("community"),
+			`{"name":"Sending limits","kind":"ALLOWANCE","enabled":true,"block":true}`)
+		if got := r.perform(t, n, scene); got.status != r.status {
+			t.Errorf("%s: got %s, want %d", r.name, got, r.status)
+		}
+		performed++
+	}
+	if performed < 20 {
+		t.Errorf("only %d rows are about channels", performed)
+	}
+	expectCleanLogs(t, n)
 }
