@@ -45,7 +45,8 @@ var (
 		SELECT json_build_object('communityId', community_id, 'anonymousUntil', ` + iso("ended_at") + `)
 		FROM ended_name WHERE user_id = $1 ORDER BY ended_at, id`)
 	exportRecentJoins = query(`
-		SELECT json_build_object('communityId', community_id, 'joinedAt', ` + iso("joined_at") + `, 'released', released, 'answers', answers)
+		SELECT json_build_object('communityId', community_id, 'joinedAt', ` + iso("joined_at") + `,
+			'released', released, 'answers', answers)
 		FROM newcomer WHERE user_id = $1 ORDER BY joined_at, community_id`)
 	// In a friendship, user_a_id is the user who sent the request.
 	exportFriends = query(`

@@ -23,7 +23,8 @@ type Cost struct {
 	Reaches  bool `json:"r,omitempty"` // it brings a link or file, or pings someone who isn't in the conversation
 	Crowds   bool `json:"c,omitempty"` // it pings someone who is, but whom many others have just pinged
 
-	SkipsCopies bool `json:"s,omitempty"` // a rule of the kind AutoModRepeats decides about them
+	Nonce       string `json:"n,omitempty"` // the same for each try of one message; may be empty
+	SkipsCopies bool   `json:"s,omitempty"` // a rule of the kind AutoModRepeats decides about them
 }
 
 // Repeats says how often an author has recently sent the same, the new message included, and whether they must wait.

@@ -23,7 +23,8 @@ func (s *State) removeCopies(_ turn.Turn, m *protocol.RemoveCopies) (turn.Outcom
 	return s.loadThenRun(loadJob{
 		reachesTrash: true, queue: queueKey{message: m.Messages[0]},
 		load: func(ctx context.Context) (err error) {
-			if loaded, err = s.storage.messages(ctx, m.Messages); err != nil {
+			loaded, err = s.storage.messages(ctx, m.Messages)
+			if err != nil {
 				return err
 			}
 			return s.storage.addParents(ctx, loaded)

@@ -87,6 +87,7 @@ func (s *State) countThenRun(t turn.Turn, c *count, j loadJob) turn.Outcome {
 	j.caller = t.Caller
 	j.beforeLoad = func() { // only now has the channel accepted the author's earlier messages
 		if cost := c.question.Cost; cost != nil && c.isOfNewMessage() {
+			cost.Nonce = c.message.Nonce
 			s.addPings(cost, c.question.Author, c.message)
 		}
 	}

@@ -47,7 +47,8 @@ func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome
 }
 
 // edit does the work of editMessage after the message and any new attachments are loaded.
-func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck, c *count) (turn.Outcome, error) {
+func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck,
+	c *count) (turn.Outcome, error) {
 	err := s.checkOwnMessage(t, &protocol.MessageEdit.Operation, e)
 	if err == nil {
 		err = s.checkMaySendRich(t.Caller, req.Rich)

@@ -44,7 +44,8 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 			}
 			if isNewEmoji {
 				var err error
-				if actions, err = s.screenLabel(t, rules.ReactionText(req.Emoji), c); err != nil {
+				actions, err = s.screenLabel(t, rules.ReactionText(req.Emoji), c)
+				if err != nil {
 					return turn.RefuseAfter(actions, err)
 				}
 			}

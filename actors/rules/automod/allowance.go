@@ -23,6 +23,9 @@ var (
 	cohortRate  = rate{30, 40_000} // with the pings that channels allow for free, 50 in ten minutes
 )
 
+// earlyTryRate is for tries before a stated wait is over. More of them are pushing.
+var earlyTryRate = rate{9, 30_000}
+
 const (
 	// EstablishedLevel is the level from which a member has the full allowance, and raises that of others.
 	EstablishedLevel = 7
@@ -30,9 +33,6 @@ const (
 
 	maxCopies       = 10
 	maxCopyChannels = 5
-
-	pushingTries = 10 // before the stated time
-	pushingPause = 10 * 60_000
 
 	cohortGap = 10 * 60_000 // between two joins; a longer one begins a new cohort
 	maxCohort = 60 * 60_000 // so that a busy community isn't one cohort
@@ -74,16 +74,11 @@ type Allowances struct {
 }
 
 type sender struct {
-	messages, reach bucket
+	messages, reach, earlyTries bucket
 
-	answeredBy []protocol.UserID
-	waitsUntil map[protocol.Reason]protocol.Instant
-	earlyTries int
-	triedAt    protocol.Instant // the latest of them
-}
-
-func (s *sender) isPushing(now protocol.Instant) bool {
-	return s.earlyTries >= pushingTries && now-s.triedAt < pushingPause
+	answeredBy   []protocol.UserID
+	waitsUntil   map[protocol.Reason]protocol.Instant
+	refusedNonce string // the latest
 }
 
 // cohort is the accounts that have joined one after the other. They share an allowance whether or not they count as a raid, because
@@ -99,14 +94,14 @@ func (a *Allowances) AddJoin(at protocol.Instant) {
 		a.cohorts[last].lastJoin = max(a.cohorts[last].lastJoin, at)
 		return
 	}
-	a.cohorts = slices.DeleteFunc(a.cohorts, func(w cohort) bool { return at-w.lastJoin > day })
+	a.cohorts = slices.DeleteFunc(a.cohorts, func(c cohort) bool { return at-c.lastJoin > day })
 	a.cohorts = append(a.cohorts, cohort{firstJoin: at, lastJoin: at})
 }
 
 // sharedBy returns the bucket that a member shares with their cohort until they reach level 1, or else an empty one.
 func (a *Allowances) sharedBy(level int, joinedAt protocol.Instant) *bucket {
 	// Joins may be recorded out of order, so one can be earlier than firstJoin.
-	i := slices.IndexFunc(a.cohorts, func(w cohort) bool { return w.firstJoin-cohortGap < joinedAt && joinedAt <= w.lastJoin })
+	i := slices.IndexFunc(a.cohorts, func(c cohort) bool { return c.firstJoin-cohortGap < joinedAt && joinedAt <= c.lastJoin })
 	if level > 0 || i < 0 {
 		return new(bucket)
 	}
@@ -169,7 +164,7 @@ func (s *sender) charge(cost protocol.Cost, scale float64, shared *bucket, repea
 		{Reason: protocol.ReasonSendingTooFast, Millis: messageWait},
 	}
 	if longest := slices.MaxFunc(waits, func(a, b protocol.Wait) int { return cmp.Compare(a.Millis, b.Millis) }); longest.Millis > 0 {
-		return s.refuse(longest, now)
+		return s.refuse(longest, cost.Nonce, now)
 	}
 	s.messages.used += float64(min(cost.Messages, messageRate.burst))
 	if cost.Reaches {
@@ -182,15 +177,13 @@ func (s *sender) charge(cost protocol.Cost, scale float64, shared *bucket, repea
 }
 
 // refuse records a wait, and whether the sender has ignored the last one for the same reason.
-func (s *sender) refuse(wait protocol.Wait, now protocol.Instant) protocol.Wait {
-	if now < s.waitsUntil[wait.Reason] {
-		if now-s.triedAt >= pushingPause {
-			s.earlyTries = 0
-		}
-		s.earlyTries++
-		s.triedAt = now
-		wait.IsPushing = s.isPushing(now)
+func (s *sender) refuse(wait protocol.Wait, nonce string, now protocol.Instant) protocol.Wait {
+	isSameMessage := nonce != "" && nonce == s.refusedNonce // clients repeat one by themselves, such as from each open tab
+	if now < s.waitsUntil[wait.Reason] && !isSameMessage {
+		wait.IsPushing = s.earlyTries.wait(earlyTryRate, 1 /* scale */, now) > 0
+		s.earlyTries.used = min(s.earlyTries.used+1, float64(2*earlyTryRate.burst))
 	}
+	s.refusedNonce = nonce
 	if s.waitsUntil == nil {
 		s.waitsUntil = map[protocol.Reason]protocol.Instant{}
 	}
@@ -202,7 +195,8 @@ func (s *sender) refuse(wait protocol.Wait, now protocol.Instant) protocol.Wait 
 // member does so once. No one does for someone who is pushing, whom members only tell to stop.
 func (a *Allowances) AddAnswer(newcomer, member protocol.UserID, now protocol.Instant) bool {
 	s := a.senderOf(newcomer)
-	if s.isPushing(now) || slices.Contains(s.answeredBy, member) {
+	isPushing := s.earlyTries.wait(earlyTryRate, 1 /* scale */, now) > 0
+	if isPushing || slices.Contains(s.answeredBy, member) {
 		return false
 	}
 	s.answeredBy = append(s.answeredBy, member)

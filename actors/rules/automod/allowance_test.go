@@ -50,11 +50,11 @@ func TestAllowance(t *testing.T) {
 		{"links in code", 0, numbered("`www.spam%d.example`"), 1, 5000, 7, 10, protocol.ReasonTooManyLinks},
 		{"links on the third day", 2, numbered("https://a.example/%d"), 1, 5000, 13, 20, protocol.ReasonTooManyLinks},
 
-		{"a member's pull requests", EstablishedLevel, numbered("https://a.example/pull/%d"), 1, 1000, 65, 100, protocol.ReasonTooManyLinks},
+		{"a member's pull requests", EstablishedLevel, numbered("https://a.example/%d"), 1, 1000, 65, 100, protocol.ReasonTooManyLinks},
 		{"a member's log", EstablishedLevel, numbered("ERROR the connection was refused after %d ms"), 1, 500, never, 1201, ""},
 		{"a member's dice", EstablishedLevel, same("!roll d20"), 1, 500, never, 1201, ""},
-		{"one link everywhere", EstablishedLevel, numbered("%d https://spam.example"), 250, 3000, 6, 6, protocol.ReasonRepeatedTooOften},
-		{"one link in one channel", EstablishedLevel, numbered("%d https://spam.example"), 1, 1000, 11, 11, protocol.ReasonRepeatedTooOften},
+		{"one link everywhere", EstablishedLevel, numbered("%d https://a.example"), 250, 3000, 6, 6, protocol.ReasonRepeatedTooOften},
+		{"one link in one place", EstablishedLevel, numbered("%d https://a.example"), 1, 1000, 11, 11, protocol.ReasonRepeatedTooOften},
 		{"one text in one channel", EstablishedLevel, same(varied(1)), 1, 1000, 11, 101, protocol.ReasonRepeatedTooOften},
 	} {
 		var community testCommunity
@@ -100,7 +100,7 @@ func TestPushing(t *testing.T) {
 	var community testCommunity
 	for n := 1; n <= 30; n++ {
 		wait := community.send(0, 0, 0, fmt.Sprint("https://a.example/", n), joined)
-		if want := n > reachRate.burst+pushingTries; wait.IsPushing != want {
+		if want := n > reachRate.burst+10; wait.IsPushing != want {
 			t.Errorf("try %d is pushing: %t", n, wait.IsPushing)
 		}
 	}
@@ -108,9 +108,26 @@ func TestPushing(t *testing.T) {
 		member byte
 		after  protocol.Instant
 		counts bool
-	}{{1, 0, false}, {1, pushingPause, true}, {1, pushingPause, false}, {2, pushingPause, true}} {
+	}{{1, 0, false}, {1, tenMinutes, true}, {1, tenMinutes, false}, {2, tenMinutes, true}} {
 		if got := community.AddAnswer(protocol.UserID{}, protocol.UserID{c.member}, joined+c.after); got != c.counts {
 			t.Errorf("%+v: the answer counts: %t", c, got)
+		}
+	}
+}
+
+func TestTriesThatAreNoPushing(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		nonce  string
+		millis protocol.Instant
+	}{"one message again and again": {"n", 100}, "now and then": {"", 30_000}} {
+		var community testCommunity
+		for n := range 100 {
+			seen := seenIn(0, n, message(fmt.Sprint("https://a.example/", n)))
+			seen.Cost.Nonce = c.nonce
+			if community.Admit(seen, &community.repeats, 0, joined, joined+protocol.Instant(n)*c.millis).Wait.IsPushing {
+				t.Fatalf("%s: try %d is pushing", name, n)
+			}
 		}
 	}
 }

@@ -124,7 +124,8 @@ func exceedsLimit(rule *protocol.AutoModRule, c *Content) bool {
 	case protocol.AutoModMentions:
 		return c.mentionCount() > rule.Limit
 	case protocol.AutoModRepeats:
-		return (c.Repeats.Channels > rule.Limit || c.Repeats.Copies > messagesPerChannel*rule.Limit) && (!rule.SkipShort || !c.Seen.IsShort())
+		isRepeated := c.Repeats.Channels > rule.Limit || c.Repeats.Copies > messagesPerChannel*rule.Limit
+		return isRepeated && (!rule.SkipShort || !c.Seen.IsShort())
 	case protocol.AutoModAllowance:
 		return c.Repeats.Wait.IsPushing
 	}

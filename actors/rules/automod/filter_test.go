@@ -223,6 +223,12 @@ func TestFingerprints(t *testing.T) {
 	if p := withFile("look", 100); p.letters != 0 || p.hash != withFile("look", 100).hash || p.hash == withFile("look", 101).hash {
 		t.Error("a file must count by its size")
 	}
+	named := func(name string) uint64 {
+		return Fingerprint(&Content{Files: []protocol.Attachment{{Filename: name, Size: 5}}}).hash
+	}
+	if named("part1.rar") == named("part2.rar") {
+		t.Error("a file must count by its name")
+	}
 }
 
 func TestActionsAddUp(t *testing.T) {

@@ -34,7 +34,7 @@ var standardExplanations = map[string]string{
 // waitTexts have the seconds in place of %d.
 var waitTexts = map[protocol.Reason]string{
 	protocol.ReasonSendingTooFast:   "You are sending very fast. Please wait %d seconds.",
-	protocol.ReasonTooManyLinks:     "Links, files, mentions and replies are limited right now. Please wait %d seconds, or send plain text.",
+	protocol.ReasonTooManyLinks:     "Links, files, mentions and replies need a break. Please wait %d seconds, or send plain text.",
 	protocol.ReasonRepeatedTooOften: "You have sent the same text or link several times. Please wait %d seconds before sending it again.",
 }
 
@@ -94,7 +94,8 @@ func (hits Hits) Actions(author protocol.Caller, c *Content, about protocol.Rais
 	}
 	remover := slices.IndexFunc(hits, func(h Hit) bool { return h.Rule.RemoveCopies })
 	if remover >= 0 {
-		actions = append(actions, &protocol.AutoModCleanup{User: author.UserID, Fingerprint: c.Seen.Fingerprint, Rule: hits[remover].Rule.ID})
+		cleanup := &protocol.AutoModCleanup{User: author.UserID, Fingerprint: c.Seen.Fingerprint, Rule: hits[remover].Rule.ID}
+		actions = append(actions, cleanup)
 	}
 	if about.AutoMod = hits.Alert(c); about.AutoMod != nil {
 		about.OfRepeats = about.AutoMod.Pushing || slices.ContainsFunc(hits, func(h Hit) bool {

@@ -82,6 +82,10 @@ func FuzzCheck(f *testing.F) {
 		for _, rule := range []settings{words(entry), allowing(patterns(source), entry), links(entry), allowing(links(), entry)} {
 			Compile(protocol.AutoModRule{AutoModSettings: rule}).All().Check(message(text), 0)
 		}
+		p := Fingerprint(message(text))
+		if unchanged := p.Seen(p, protocol.UserID{}, protocol.ChannelID{}, protocol.MessageID{}); *unchanged.Cost != (protocol.Cost{}) {
+			t.Errorf("saving %q again costs %+v", text, *unchanged.Cost)
+		}
 		own := Compile(protocol.AutoModRule{AutoModSettings: words(text)}).All()
 		if len(readings[0]) > 0 && !strings.Contains(text, "*") && own.Check(&Content{Label: text}, 0) == nil {
 			t.Errorf("%q does not match itself", text)

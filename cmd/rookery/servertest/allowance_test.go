@@ -11,6 +11,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -312,4 +313,23 @@ func TestOperationsWithAllowance(t *testing.T) {
 		t.Errorf("only %d rows are about channels", performed)
 	}
 	expectCleanLogs(t, n)
+}
+
+func TestCountedMessagesKeepTheirOrder(t *testing.T) {
+	testenv.Part(t, "server")
+	t.Parallel()
+	s := newStory(t, "PUBLIC")
+	socket := dialNative(t, s.nodes[0], s.arriveLongAgo(1)[0].token)
+	socket.awaitEvent("ready")
+	const total = 20
+	for n := 1; n <= total; n++ { // without waiting for the replies
+		body := load.MessageBody(s.channels["general"], fmt.Sprint("number ", n))
+		socket.send(map[string]any{"id": n, "op": "message.send", "d": body})
+	}
+	for n := 1; n <= total; n++ {
+		got := gjson.GetBytes(socket.awaitEvent("newMessage").D, "message.spans.0.text").Str
+		if got != fmt.Sprint("number ", n) {
+			t.Fatalf("message %d is %q", n, got)
+		}
+	}
 }

@@ -21,7 +21,9 @@ func TestFirstGroupDM(t *testing.T) {
 	s := newStory(t, "PUBLIC")
 	class := s.arrive(23)
 	pupil, classmates := class[0], class[1:]
-	create := func(by account, with []account) answer { return s.try(by, "dm.create", `{"userIds":[%s]}`, quotedIDs(with)) }
+	create := func(by account, with []account) answer {
+		return s.try(by, "dm.create", `{"userIds":[%s]}`, quotedIDs(with))
+	}
 	s.expect("a group of 21 strangers", create(pupil, classmates[:21]), overLimit)
 
 	group := s.must(pupil, "dm.create", `{"userIds":[%s]}`, quotedIDs(classmates[:6])).Get("id").Str

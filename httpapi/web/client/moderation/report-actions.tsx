@@ -103,12 +103,12 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
   const mayActOn = (id: string, permission: Action) =>
     !report.appeal && maySanction(permission, userOf(id) ?? { id }, communityId) && outranks(communityId, id);
   // The flood began before its alert.
-  const floodStart = report.autoMod?.pushing ? Date.parse(report.createdAt) - 3_600_000 : undefined;
-  const sanctionButton = (kind: Sanction, permission: Action, cleanupSince?: number) =>
+  const cleanupSince = report.autoMod?.pushing ? Date.parse(report.createdAt) - 3_600_000 : undefined;
+  const sanctionButton = (kind: Sanction, permission: Action) =>
     userId &&
     mayActOn(userId, permission) && (
       <Button size="small" onClick={() => openDialog(SanctionDialog, { communityId, userId, kind, cleanupSince })}>
-        {cleanupSince ? text.report.banAndCleanUp : text.moderation[kind]}
+        {cleanupSince && kind === "ban" ? text.report.banAndCleanUp : text.moderation[kind]}
       </Button>
     );
   const remove = (id: string) =>
@@ -144,7 +144,7 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
         </Button>
       )}
       {sanctionButton("timeout", "TIMEOUT_USER")}
-      {sanctionButton("ban", "BAN_USER", floodStart)}
+      {sanctionButton("ban", "BAN_USER")}
     </>
   );
 }

@@ -194,6 +194,12 @@ type Content = Pick<
 async function send(message: Outgoing): Promise<string | undefined> {
   let id: string | undefined;
   const { nonce, reply, silent, sticker } = message;
+  // The server would refuse it too, and count that as pushing.
+  const earlier = hasLinkOrFile(message) && ofSameCommunity(message).find(waitsForLinks);
+  if (earlier) {
+    list.update(nonce, { state: "refused", reason: earlier.reason, isLimited: true, after: earlier.after });
+    return;
+  }
   // The user may discard it at any time, also in another tab.
   const isWanted = () => (list.get(nonce)?.state ?? "withdrawn") !== "withdrawn";
   list.update(nonce, { state: "sending", after: undefined, isLimited: false, isDelayed: true, mayBeStored: true });
@@ -222,10 +228,11 @@ async function send(message: Outgoing): Promise<string | undefined> {
   return id;
 }
 
-function handleFailure({ nonce, where, mayBeStored, hasNewFiles }: Outgoing, failure: Failure): undefined {
+function handleFailure(message: Outgoing, failure: Failure): undefined {
+  const { nonce, mayBeStored, hasNewFiles } = message;
   if (failure.code === "slow_mode" && failure.errorCode !== "SLOWMODE") {
     list.update(nonce, { mayBeStored });
-    waitForLimit(nonce, where, failure);
+    waitForLimit(message, failure);
   } else if (failure.code === "slow_mode" && failure.retryAfterMs <= longestSlowMode) {
     list.update(nonce, { state: "waiting", mayBeStored, after: Date.now() + failure.retryAfterMs });
   } else if (failure.errorCode === "ATTACHMENT_NOT_FOUND" && !hasNewFiles) {
@@ -237,24 +244,21 @@ function handleFailure({ nonce, where, mayBeStored, hasNewFiles }: Outgoing, fai
   } else list.update(nonce, { state: "refused", mayBeStored, reason: failure.facts });
 }
 
-/**
- * Delays a message that was too fast, and otherwise refuses it, so that plain messages can overtake it. The same goes for
- * the queued messages that the community's limit would refuse too.
- */
-function waitForLimit(nonce: string, where: Conversation, { errorCode, retryAfterMs, facts }: Failure) {
-  const isTooFast = errorCode === "SENDING_TOO_FAST";
-  const change: Partial<Outgoing> = isTooFast ? { state: "waiting" } : { state: "refused", reason: facts };
+/** Delays a message that was too fast, with the community's others. Otherwise it refuses it, so that plain ones pass. */
+function waitForLimit(message: Outgoing, { errorCode, retryAfterMs, facts }: Failure) {
   const after = Date.now() + retryAfterMs;
-  const isAffected = (other: Outgoing) =>
-    other.state === "waiting" &&
-    isInLine(other) &&
-    channelOf(other.where.id)?.communityId === channelOf(where.id)?.communityId &&
-    (isTooFast || (errorCode === "TOO_MANY_LINKS" && hasLinkOrFile(other)));
+  if (errorCode !== "SENDING_TOO_FAST")
+    return list.update(message.nonce, { state: "refused", reason: facts, isLimited: true, after });
   // A second later, or two channels would try at once, and one of them too early.
-  for (const other of list.read().filter(isAffected))
-    list.update(other.nonce, { ...change, isLimited: true, after: after + 1000 });
-  list.update(nonce, { ...change, isLimited: true, after });
+  for (const { nonce } of ofSameCommunity(message).filter((other) => other.state === "waiting" && isInLine(other)))
+    list.update(nonce, { isLimited: true, after: after + 1000 });
+  list.update(message.nonce, { state: "waiting", isLimited: true, after });
 }
+
+const ofSameCommunity = ({ where }: Outgoing) =>
+  list.read().filter((other) => channelOf(other.where.id)?.communityId === channelOf(where.id)?.communityId);
+
+const waitsForLinks = ({ reason, after = 0 }: Outgoing) => reason?.errorCode === "TOO_MANY_LINKS" && after > Date.now();
 
 const hasLinkOrFile = ({ nonce, spans }: Outgoing) => filesOf(nonce).length > 0 || plainText(spans).includes("://");
 
