@@ -98,6 +98,9 @@ func startNodeWithBreaker(t *testing.T) (*commitBreaker, *node) {
 	}
 	b, addr := newCommitBreaker(t, dsn.Host)
 	dsn.Host = addr
+	query := dsn.Query()
+	query.Set("default_query_exec_mode", "cache_describe") // by default, a connection sends a statement's text only once
+	dsn.RawQuery = query.Encode()
 	return b, startNode(t, "--database-url", dsn.String())
 }
 
